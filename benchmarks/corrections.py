@@ -1,6 +1,6 @@
 """J&F of sequences after each click of a simulated user.
 
-    python benchmarks/corrections.py DATASET... [--clicks 5] [--every 3] [--true-masks]
+    python benchmarks/corrections.py DATASET... [--clicks 5] [--every 3] [--true-masks] [--redraw]
 
 The user selects the frame with the most wrong pixels, and clicks into the middle of its largest wrong region, to add or
 to remove it. Project files are created once, in --projects; each run removes their earlier corrections. J and F follow
@@ -100,14 +100,19 @@ def read_masks(project: Path, positions: Sequence[int]) -> tuple[list[Mask], flo
 
 
 def correct_sequence(
-    project: Path, annotations: Sequence[Path], clicks: int, every: int, user: User = click_on_error
+    project: Path,
+    annotations: Sequence[Path],
+    clicks: int,
+    every: int,
+    user: User = click_on_error,
+    redraw: bool = False,
 ) -> list[Score]:
-    """Return the scores of a sequence after 0 to `clicks` corrections."""
+    """Return the scores of a sequence after 0 to `clicks` corrections, and with `redraw` after redrawing it."""
     write_project(project, replace(read_project(project), corrections=()))
     positions = range(1, len(annotations) - 1, every)  # the official protocol leaves out the first and the last frame
     truth = [read_gray(annotations[position]) > 0 for position in positions]
     scores = []
-    for count in range(clicks + 1):
+    for count in range(clicks + 1 + redraw):
         masks, seconds = read_masks(project, positions)
         j, f = RegionSimilarity(), BoundaryAccuracy()
         for mask, true in zip(masks, truth, strict=True):
@@ -117,6 +122,8 @@ def correct_sequence(
         correction = user(positions, masks, truth)
         if correction is not None and count < clicks:
             add_corrections(project, [correction])
+        elif redraw and count == clicks:
+            add_corrections(project, [Correction(0, redraw=True)])
     return scores
 
 
@@ -126,12 +133,13 @@ def main() -> None:
     parser.add_argument("datasets", type=Path, nargs="+", help="datasets in the DAVIS layout")
     parser.add_argument("--clicks", type=int, default=5, help="clicks per sequence")
     parser.add_argument("--true-masks", action="store_true", help="paint the true mask of the frame instead")
+    parser.add_argument("--redraw", action="store_true", help="redraw the sequence after the last click")
     parser.add_argument("--every", type=int, default=1, help="score every N-th frame")
     parser.add_argument("--projects", type=Path, default=Path("projects"), help="folder for project files")
     arguments = parser.parse_args()
     cv2.setNumThreads(1)
     user = paint_true_mask if arguments.true_masks else click_on_error
-    counts = range(arguments.clicks + 1)
+    counts = [*range(arguments.clicks + 1), *["redrawn"] * arguments.redraw]
     print(f"| J&F by number of clicks | {' | '.join(map(str, counts))} | seconds |")
     print(f"| --- |{' --- |' * (len(counts) + 1)}")
     for dataset in arguments.datasets:
@@ -142,7 +150,7 @@ def main() -> None:
                 project.parent.mkdir(parents=True, exist_ok=True)
                 find_objects(folders[name], VideoOptions(), project)
             paths = [truth[frame] for frame in sorted(truth)]
-            rows.append(correct_sequence(project, paths, arguments.clicks, arguments.every, user))
+            rows.append(correct_sequence(project, paths, arguments.clicks, arguments.every, user, arguments.redraw))
             _print_row(name, rows[-1:])
         _print_row(f"**{dataset.name}**", rows)
 

@@ -79,7 +79,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=2, views=2, passes=2, precision="float"),
+    "best": QualityPreset(size=512, key_interval=2, passes=3),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
@@ -167,9 +167,9 @@ class SegmenterOptions(OptionGroup):
     )
     passes: int | None = option(
         None,
-        "2: correct the masks with a second, larger network; reads the video twice",
+        "readings of the video; 2: a larger network corrects the masks, 3: SAM 2 also redraws them",
         kind=int,
-        choices=(1, 2),
+        choices=(1, 2, 3),
         default_text=_preset_text("passes"),
     )
     precision: str | None = option(

@@ -23,6 +23,8 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
+_EARLIER_BEST: dict[str, object] = {"views": 2, "passes": 2, "precision": "float"}
+"""The same for the quality `best`."""
 
 
 def output_settings(options: VideoOptions, group: type[OptionGroup], without: Collection[str]) -> dict[str, Any]:
@@ -55,6 +57,10 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
+    if options.quality == "best":
+        unset = {name: value for name, value in _EARLIER_BEST.items() if getattr(options, name) is None}
+        if unset.items() <= settings.items():
+            earlier |= unset
     return replace(options, **earlier)
 
 

@@ -39,6 +39,11 @@ class Progress:
             rate = self._done / (now - self._start)
             self.write(f"{self._done}{total} {self._unit}s, {rate:.1f} {self._unit}s/s")
 
+    def report(self, done: int, total: int) -> None:
+        """Count one more step of a part of the work, which is step `done` of its `total`."""
+        self._bar.total = self._total = self._done + 1 + total - done
+        self.step()
+
     def write(self, line: str) -> None:
         """Print a line, above the bar if there is one."""
         if sys.stderr is not None:

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError
 
-_Dtype = TypeVar("_Dtype", np.uint8, np.uint16)
+_Dtype = TypeVar("_Dtype", np.uint8, np.uint16, np.float32)
 
 
 class Spool(Generic[_Dtype]):

@@ -261,3 +261,12 @@ def test_a_correction_that_the_disk_has_no_room_for_is_not_there(
         response = client.post(f"{address}/corrections", json={"frame": 1, "add": [[0.5, 0.5]]})
     assert (response.status_code, "storage is full" in response.json()["detail"]) == (507, True)
     assert client.get(address).json()["corrections"] == []
+
+
+def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
+    job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=3)))
+    address, before = f"/v1/jobs/{job['id']}", masks(client, job)
+    assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201
+    after = masks(client, job)
+    assert 0 < np.not_equal(before, after).sum() < np.count_nonzero(after)
+    assert len(decoded(client.get(f"{address}/preview").content)) == 3

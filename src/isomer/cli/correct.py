@@ -20,6 +20,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--remove", nargs="+", default=[], metavar="X,Y@T", help="points off the object")
     parser.add_argument("--box", nargs="+", default=[], metavar="X,Y,W,H@T", help="boxes around the whole object")
     parser.add_argument("--mask", nargs="+", default=[], metavar="PNG@T", help="masks on black or transparent")
+    parser.add_argument(
+        "--redraw", nargs="+", default=[], metavar="T", help="then let SAM 2 redraw this shot: accurate, slow"
+    )
     parser.add_argument("--object", type=int, metavar="ID", help="object to correct (default: the nearest)")
     parser.add_argument("--undo", action="store_true", help="undo the last correction")
     add_max_pixels(parser)
@@ -32,7 +35,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.results.project import add_corrections, read_project
 
     before = read_project(arguments.project)
-    texts = {name: getattr(arguments, name) for name in ("add", "remove", "box", "mask")}
+    texts = {name: getattr(arguments, name) for name in ("add", "remove", "box", "mask", "redraw")}
     max_pixels = max_pixels_of(arguments)
     corrections = parse_corrections(before.frame_times, **texts, object_id=arguments.object, max_pixels=max_pixels)
     project = add_corrections(arguments.project, corrections, undo=arguments.undo)

@@ -52,5 +52,5 @@ class RAFTFlow:
         height, width = source.shape[:2]
         size = network_size(width, height, self._size, _STRIDE, _MIN_CELLS)
         images = {"source": resize_image(source, size)[None], "target": resize_image(target, size)[None]}
-        flow: Flow = self._run({**images, "iterations": np.array(self._iterations)})[0]
+        flow: Flow = self._run({**images, "iterations": np.array(self._iterations)})[0][0]
         return flow

@@ -26,10 +26,11 @@ def parse_corrections(
     remove: Sequence[str] = (),
     box: Sequence[str] = (),
     mask: Sequence[str] = (),
+    redraw: Sequence[str] = (),
     object_id: int | None = None,
     max_pixels: int = VideoOptions.max_pixels,
 ) -> list[Correction]:
-    """Return one correction per frame, in the order of the frames, from the options of `isomer correct`."""
+    """Return one correction per frame, in their order, and then those that redraw, from options of `isomer correct`."""
     if object_id is not None and not 1 <= object_id <= 255:
         raise ArgumentError("object", object_id, "object IDs must be 1 to 255")
     entries: defaultdict[int, dict[str, Any]] = defaultdict(dict)
@@ -57,9 +58,15 @@ def parse_corrections(
                 raise
             except ValueError as error:
                 raise ArgumentError(argument, text, str(error)) from None
+    redrawn = {}
+    for text in redraw:
+        try:
+            redrawn[frame_times[position_of(frame_times, parse_time(text))].index] = {"redraw": True}
+        except ValueError as error:
+            raise ArgumentError("redraw", text, str(error)) from None
     return [
         Correction.from_dict({"frame": frame, "number": object_id, **values})
-        for frame, values in sorted(entries.items())
+        for frame, values in (*sorted(entries.items()), *redrawn.items())
     ]
 
 

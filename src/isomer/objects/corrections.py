@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
-from itertools import groupby
+from itertools import groupby, pairwise
 from typing import Any
 
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
 from isomer.objects.fading_corrections import REACH as FADING_REACH
 from isomer.objects.fading_corrections import apply_fading_corrections
+from isomer.objects.redrawn_shots import ShotRedrawer
 from isomer.objects.shot_corrections import apply_shot_corrections
 from isomer.objects.shot_frames import REACH, find_affected_frames
-from isomer.objects.tracked_object import EditedMaps, MapSequence, update_object
+from isomer.objects.tracked_object import EditedMaps, MapSequence, TrackedObject, update_object
 from isomer.objects.video_objects import VideoObjects
 
 __all__ = ["Correction", "EditedMaps", "apply_corrections"]
@@ -31,6 +33,8 @@ class Correction:
         mask: Mask of the object, run lengths as in COCO: {"size": [h, w], "counts": ...}.
         object_id: ID of the object to correct; None for the nearest.
         holds: Whether the correction holds through the shot. Those of versions up to 0.2 fade within a dozen frames.
+        redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is far more
+            accurate, and takes about a third of a second per frame on two cores.
     """
 
     frame: int
@@ -40,11 +44,18 @@ class Correction:
     mask: dict[str, Any] | None = None
     object_id: int | None = None
     holds: bool = True
+    redraw: bool = False
+
+    @property
+    def has_marks(self) -> bool:
+        """Whether it has points, a box or a mask."""
+        return bool(self.add or self.remove or self.box or self.mask)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the correction as in project files; the keys never change."""
         keys = {"object_id": "number"}  # the others are the names of the fields
-        return {keys.get(name, name): value for name, value in vars(self).items()}
+        # Versions without `redraw` read all other files.
+        return {keys.get(name, name): value for name, value in vars(self).items() if value or name != "redraw"}
 
     @classmethod
     def from_dict(cls, content: dict[str, Any], *, holds: bool = True) -> Correction:
@@ -60,6 +71,7 @@ class Correction:
             mask=mask,
             object_id=None if number is None else int(number),
             holds=bool(content.get("holds", holds)),
+            redraw=bool(content.get("redraw")),
         )
         if any(
             not 0 <= value <= 1
@@ -78,25 +90,45 @@ def apply_corrections(
     objects: VideoObjects,
     corrections: Sequence[Correction],
     threshold: float,
+    *,
+    done: int = 0,
+    report: Callable[[int, int], object] = lambda count, total: None,
 ) -> tuple[EditedMaps, VideoObjects]:
     """Apply corrections, in their order, to probability maps times 255 and to objects; return both.
 
     `read_frames` reads frames of the video in order, at least those at the given positions. The labels of the returned
-    objects are `EditedMaps`, too.
+    objects are `EditedMaps`, too. The first `done` corrections are in the maps already. While a shot is redrawn,
+    `report` is called with the number of its finished key frames and that of all.
     """
     times = objects.frame_times
     positions = {frame.index: position for position, frame in enumerate(times)}
-    located = [(positions[correction.frame], correction) for correction in corrections if correction.frame in positions]
     edited = EditedMaps(maps)
-    for holds, run in groupby(located, lambda item: item[1].holds):
-        group = list(run)
-        apply, reach = (apply_shot_corrections, REACH) if holds else (apply_fading_corrections, FADING_REACH)
-        frames = read_frames(find_affected_frames((position for position, _ in group), len(times), reach))
-        labels = EditedMaps(objects.labels)
-        all_objects = apply(frames, edited, labels, objects, group, threshold)
-        updated = (update_object(obj, times, objects.labels, labels, sorted(labels.edited)) for obj in all_objects)
-        objects = VideoObjects([obj for obj in updated if obj is not None], times, labels)
+    ends = {count for count, correction in enumerate(corrections, start=1) if correction.redraw and count > done}
+    for start, end in pairwise(sorted({done, *ends, len(corrections)})):
+        known_ids = {obj.id for obj in objects.objects}
+        marked = [(positions[c.frame], c) for c in corrections[start:end] if c.frame in positions and c.has_marks]
+        for holds, run in groupby(marked, lambda item: item[1].holds):
+            group, labels = list(run), EditedMaps(objects.labels)
+            apply, reach = (apply_shot_corrections, REACH) if holds else (apply_fading_corrections, FADING_REACH)
+            frames = read_frames(find_affected_frames((position for position, _ in group), len(times), reach))
+            objects = _update(objects, apply(frames, edited, labels, objects, group, threshold), labels)
+        last = corrections[end - 1]
+        if last.redraw and last.frame in positions:
+            labels = EditedMaps(objects.labels)
+            shot = ShotRedrawer(read_frames, times, positions[last.frame], edited, labels, threshold)
+            ids = {obj.id for obj in objects.objects if last.object_id in (None, obj.id)}
+            # Together with the others, SAM 2 would lose an added object that is far from them.
+            parts = filter(None, [ids & known_ids, *({added} for added in sorted(ids - known_ids))])
+            if not sum(shot.redraw(part, corrections[:end], report, is_added=not part & known_ids) for part in parts):
+                warnings.warn(f"frame {last.frame}: no clear object to redraw; add a point on it first", stacklevel=2)
+            objects = _update(objects, objects.objects, labels)
     return edited, objects
+
+
+def _update(before: VideoObjects, objects: Iterable[TrackedObject], labels: EditedMaps) -> VideoObjects:
+    """Return the objects that remain in changed labels."""
+    updated = (update_object(obj, before.frame_times, before.labels, labels, sorted(labels.edited)) for obj in objects)
+    return VideoObjects([obj for obj in updated if obj is not None], before.frame_times, labels)
 
 
 def _box(x: float, y: float, width: float, height: float) -> tuple[float, float, float, float]:

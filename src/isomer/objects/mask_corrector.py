@@ -64,7 +64,7 @@ class MaskCorrector:
 
     def read_frame(self, image: NDArray[np.uint8]) -> FrameFeatures:
         """Return the features of an RGB image, uint8 [H, W, 3], from `resize_frame`."""
-        return FrameFeatures(self._encode({"image": image[None]})[0])
+        return FrameFeatures(self._encode({"image": image[None]})[0][0])
 
     def apply_clicks(self, features: FrameFeatures, before: Probability, clicks: Clicks) -> Probability:
         """Return the probability of the object after all clicks on a frame; at the same place, `remove` counts."""
@@ -72,7 +72,7 @@ class MaskCorrector:
         on = np.where(off > 0, 0, on).astype(np.float32)
         similar = [_find_similar(features, disc) for disc in (on, off)]
         guides = np.dstack([before, on, off, *similar]).astype(np.float32)
-        probability = self._decode({"features": features.values[None], "guides": guides[None]})[0]
+        probability = self._decode({"features": features.values[None], "guides": guides[None]})[0][0]
         probability = np.maximum(probability, _ADDED * on)
         return np.asarray(np.where(off > 0, np.minimum(probability, _REMOVED), probability), np.float32)
 

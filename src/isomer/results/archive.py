@@ -6,8 +6,10 @@ object IDs of the first frame at the size of `isomer.objects.video_objects.track
 
 from __future__ import annotations
 
+import json
 import zipfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Literal
 
@@ -15,10 +17,21 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
+from isomer.files import atomic_path
 from isomer.media.images.files import decode_gray, encode_image
-from isomer.objects.tracked_object import LazyMaps, MapSequence
+from isomer.objects.tracked_object import LazyMaps, MapSequence, TrackedObject
 
 Kind = Literal["maps", "objects"]
+
+LIST = "list.json"
+"""Entry with the times of the frames, or with the objects, in zips that have no project file."""
+
+
+@contextmanager
+def create_archive(path: Path) -> Iterator[zipfile.ZipFile]:
+    """Yield a zip that appears when the context ends without an error."""
+    with atomic_path(path) as temporary, zipfile.ZipFile(temporary, "w", zipfile.ZIP_STORED) as archive:
+        yield archive
 
 
 def open_stored_maps(archive: zipfile.ZipFile, kind: Kind, count: int) -> MapSequence:
@@ -44,6 +57,16 @@ def read_stored_maps(archive: zipfile.ZipFile, kind: Kind) -> dict[int, NDArray[
     """Read the arrays of a zip that has those of some frames only; return them by position of the frame."""
     names = [name for name in archive.namelist() if name.startswith(f"{kind}/")]
     return {int(Path(name).stem): decode_gray(archive.read(name), name) for name in names}
+
+
+def store_objects(archive: zipfile.ZipFile, objects: Iterable[TrackedObject]) -> None:
+    """Store the list of the objects."""
+    archive.writestr(LIST, json.dumps([obj.to_dict() for obj in objects]))
+
+
+def read_objects(archive: zipfile.ZipFile) -> list[TrackedObject]:
+    """Read the list of the objects."""
+    return [TrackedObject.from_dict(obj) for obj in json.loads(archive.read(LIST))]
 
 
 def _entry_name(kind: Kind, position: int) -> str:

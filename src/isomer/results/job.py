@@ -12,7 +12,6 @@ Corrections are applied to the small frames of the preview: their cost does not 
 
 from __future__ import annotations
 
-import hashlib
 import json
 import zipfile
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -23,20 +22,18 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.files import atomic_path
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame, FrameSource, SegmentedFrame
-from isomer.objects.corrections import Correction, EditedMaps, apply_corrections
-from isomer.objects.tracked_object import FrameTime, MapSequence, TrackedObject
+from isomer.objects.corrections import Correction, EditedMaps
+from isomer.objects.tracked_object import FrameTime, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
-from isomer.results.archive import open_stored_maps, read_stored_maps, store_maps
+from isomer.results.archive import LIST, create_archive, open_stored_maps, read_objects, store_maps, store_objects
+from isomer.results.corrected import CorrectionCache
 from isomer.spool import probability_from_uint8
 
 CorrectionData = Mapping[str, Any]
 """A correction as `isomer.objects.corrections.Correction.from_dict` takes it."""
-
-_LIST = "list.json"  # entry of each zip with the times of the frames, or with the objects
 
 
 @contextmanager
@@ -46,14 +43,14 @@ def store_job_maps(folder: Path) -> Iterator[Callable[[FrameTime, NDArray[np.uin
     The file, `maps.zip` in the folder of the job, appears when the context ends without an error.
     """
     frame_times: list[FrameTime] = []
-    with _create_archive(folder / "maps.zip") as archive:
+    with create_archive(folder / "maps.zip") as archive:
 
         def store(frame_time: FrameTime, values: NDArray[np.uint8]) -> None:
             store_maps(archive, "maps", [(len(frame_times), values)])
             frame_times.append(frame_time)
 
         yield store
-        archive.writestr(_LIST, json.dumps([[frame.index, frame.time] for frame in frame_times]))
+        archive.writestr(LIST, json.dumps([[frame.index, frame.time] for frame in frame_times]))
 
 
 class JobResults:
@@ -65,14 +62,15 @@ class JobResults:
         source: FrameSource,
         threshold: float,
         read_preview: Callable[[Collection[int]], Iterable[Frame]],
+        report: Callable[[int, int], object] = lambda count, total: None,
     ) -> None:
         self._folder, self._source, self._threshold = folder, source, threshold
-        self._read_preview = read_preview
+        self._read_preview, self._report = read_preview, report
 
     def __enter__(self) -> JobResults:
         with ExitStack() as resources:
             archive = resources.enter_context(zipfile.ZipFile(self._folder / "maps.zip"))
-            self.frame_times = [FrameTime(index, time) for index, time in json.loads(archive.read(_LIST))]
+            self.frame_times = [FrameTime(index, time) for index, time in json.loads(archive.read(LIST))]
             self.maps: MapSequence = open_stored_maps(archive, "maps", len(self.frame_times))
             self._resources = resources.pop_all()
         return self
@@ -87,27 +85,13 @@ class JobResults:
             self._track_objects(path)
         archive = self._resources.enter_context(zipfile.ZipFile(path))
         labels = open_stored_maps(archive, "objects", len(self.frame_times))
-        return VideoObjects(_read_objects(archive), self.frame_times, labels)
+        return VideoObjects(read_objects(archive), self.frame_times, labels)
 
     def corrected(self, corrections: Sequence[CorrectionData]) -> tuple[EditedMaps, VideoObjects]:
         """Return the maps and the objects with corrections; the result is stored for the next call."""
-        objects = self.objects()
-        path = self._folder / f"corrected-{self._threshold:.2f}-{digest_of(corrections)}.zip"
-        if path.exists():
-            maps, labels = EditedMaps(self.maps), EditedMaps(objects.labels)
-            with zipfile.ZipFile(path) as archive:
-                maps.edited, labels.edited = read_stored_maps(archive, "maps"), read_stored_maps(archive, "objects")
-                return maps, VideoObjects(_read_objects(archive), self.frame_times, labels)
-        known = [Correction.from_dict(dict(correction)) for correction in corrections]
-        maps, objects = apply_corrections(self._read_preview, self.maps, objects, known, self._threshold)
-        if not known:
-            return maps, objects
-        assert isinstance(objects.labels, EditedMaps)
-        with _create_archive(path) as archive:
-            store_maps(archive, "maps", maps.edited.items())
-            store_maps(archive, "objects", objects.labels.edited.items())
-            _store_objects(archive, objects)
-        return maps, objects
+        prefix = self._folder / f"corrected-{self._threshold:.2f}"
+        cache = CorrectionCache(prefix, self._read_preview, self.maps, self.objects(), self._threshold, self._report)
+        return cache.apply([Correction.from_dict(dict(correction)) for correction in corrections], store=True)
 
     def _track_objects(self, path: Path) -> None:
         frames = (
@@ -116,25 +100,6 @@ class JobResults:
         )
         with VideoTracker(self._threshold) as tracker:
             objects = tracker.track(add_backward_flow(frames))
-            with _create_archive(path) as archive:
+            with create_archive(path) as archive:
                 store_maps(archive, "objects", enumerate(objects.labels))
-                _store_objects(archive, objects)
-
-
-def digest_of(corrections: Sequence[CorrectionData]) -> str:
-    """Return a short hash of corrections for file names."""
-    return hashlib.sha256(json.dumps(corrections, sort_keys=True).encode()).hexdigest()[:16]
-
-
-def _store_objects(archive: zipfile.ZipFile, objects: VideoObjects) -> None:
-    archive.writestr(_LIST, json.dumps([obj.to_dict() for obj in objects.objects]))
-
-
-def _read_objects(archive: zipfile.ZipFile) -> list[TrackedObject]:
-    return [TrackedObject.from_dict(obj) for obj in json.loads(archive.read(_LIST))]
-
-
-@contextmanager
-def _create_archive(path: Path) -> Iterator[zipfile.ZipFile]:
-    with atomic_path(path) as temporary, zipfile.ZipFile(temporary, "w", zipfile.ZIP_STORED) as archive:
-        yield archive
+                store_objects(archive, objects.objects)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import zipfile
+import zlib
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from pathlib import Path
@@ -11,12 +12,13 @@ from typing import Any
 from isomer.errors import ArgumentError, InputError, reason
 from isomer.media import Frame, open_frames
 from isomer.media.reading.sampling import SampledFrames
-from isomer.objects.corrections import apply_corrections
 from isomer.objects.tracked_object import MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.progress import Progress
 from isomer.results.archive import open_stored_maps
+from isomer.results.corrected import CorrectionCache
 from isomer.results.project import Project, default_project_path, read_project
 from isomer.results.project_writer import fingerprint
 
@@ -54,20 +56,24 @@ class ProjectReader:
         frame_times = self.project.frame_times
         self._maps = open_stored_maps(archive, "maps", len(frame_times))
         labels = open_stored_maps(archive, "objects", len(frame_times))
-        self.objects = VideoObjects(self.project.objects, frame_times, labels)
+        self._checksum = zlib.crc32(str([self.project.sample, *(entry.CRC for entry in archive.infolist())]).encode())
+        self.objects = self._objects = VideoObjects(self.project.objects, frame_times, labels)
         return self
 
     def __exit__(self, *error: Any) -> None:
         self._resources.close()
 
-    def maps(self) -> MapSequence:
-        """Return the probability maps times 255, with corrections, and apply these to `objects`."""
-        project = self.project
-        if not project.corrections:
-            return self._maps
-        maps, self.objects = apply_corrections(
-            lambda _: self.frames(), self._maps, self.objects, project.corrections, project.options.threshold
-        )
+    def maps(self, *, progress: bool = False) -> MapSequence:
+        """Return the probability maps times 255, with corrections, and apply these to `objects`.
+
+        `progress` shows that of shots that are redrawn on standard error.
+        """
+        project, threshold = self.project, self.project.options.threshold
+        prefix = self._path.with_suffix(".cache") / f"{self._checksum:08x}-{threshold}"
+        is_slow = any(correction.redraw for correction in project.corrections)
+        with Progress(None, "key frame", shown=progress and is_slow) as bar:
+            cache = CorrectionCache(prefix, lambda _: self.frames(), self._maps, self._objects, threshold, bar.report)
+            maps, self.objects = cache.apply(project.corrections)
         return maps
 
     def frames(self) -> Iterator[Frame]:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import lru_cache
+from functools import lru_cache, partial
 from importlib.util import find_spec
 from pathlib import Path
+from threading import Lock
 from typing import Any, Literal
 
 import numpy as np
@@ -16,38 +17,52 @@ from isomer.model.weights import BUNDLED_WEIGHTS
 
 Runtime = Literal["openvino", "onnx"]
 
-NetworkFunction = Callable[[dict[str, NDArray[Any]]], NDArray[np.float32]]
-"""Function from the inputs by name to the first output."""
+NetworkFunction = Callable[[dict[str, NDArray[Any]]], list[NDArray[np.float32]]]
+"""Function from the inputs by name to the outputs; several threads may call it."""
 
 
-def load_network(name: str, what: str, runtime: Runtime | None = None, threads: int | None = None) -> NetworkFunction:
-    """Load a network from `weights/`, in ONNX Runtime if OpenVINO is missing; `what` needs it, for error messages."""
+def load_network(
+    name: str, what: str, runtime: Runtime | None = None, threads: int | None = None, *, is_static: bool = True
+) -> NetworkFunction:
+    """Load a network from `weights/`.
+
+    Args:
+        name: Name of its file, without the suffix.
+        what: What needs it, for error messages.
+        runtime: By default OpenVINO, or ONNX Runtime if that is missing.
+        threads: Number of threads; by default one per core.
+        is_static: Whether to compile it for each shape of the inputs: a quarter faster, if these rarely change.
+    """
     if runtime is None:
         runtime = "onnx" if find_spec("onnxruntime") and not find_spec("openvino") else "openvino"
-    package, load = _RUNTIMES[runtime]
-    require(what, runtime, package)
-    return load(BUNDLED_WEIGHTS / f"{name}.onnx", threads)
+    path = BUNDLED_WEIGHTS / f"{name}.onnx"
+    if runtime == "onnx":
+        require(what, runtime, "onnxruntime")
+        return _load_in_onnxruntime(path, threads)
+    require(what, runtime, "openvino")
+    return _load_in_openvino(path, threads, is_static)
 
 
-def _load_in_openvino(path: Path, threads: int | None) -> NetworkFunction:
+def _load_in_openvino(path: Path, threads: int | None, is_static: bool) -> NetworkFunction:
     from isomer.runtime.openvino_core import core, fold_constants, ov
 
-    network = fold_constants(core().read_model(path))
     settings: dict[str, object] = {"INFERENCE_PRECISION_HINT": "f32"}  # with bfloat16 the flow differs by 0.1 pixels
     if threads:
         # With pinning, all processes of a pool would use the first core.
         settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
+    lock = Lock()  # a request runs one inference at a time
 
     @lru_cache(maxsize=4)
-    def request_for(*shapes: tuple[int, ...]) -> ov.InferRequest:
-        static = network.clone()  # a quarter faster than with dynamic shapes
-        static.reshape({port: ov.PartialShape(list(shape)) for port, shape in zip(static.inputs, shapes, strict=True)})
-        return core().compile_model(static, "CPU", settings).create_infer_request()
+    def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
+        network = fold_constants(core().read_model(path))
+        if shapes:
+            network.reshape({name: ov.PartialShape(list(shape)) for name, shape in shapes.items()})
+        return core().compile_model(network, "CPU", settings).create_infer_request()
 
-    def run(inputs: dict[str, NDArray[Any]]) -> NDArray[np.float32]:
-        request = request_for(*(inputs[port.any_name].shape for port in network.inputs))
-        output: NDArray[np.float32] = request.infer(inputs, share_inputs=True)[0]
-        return output
+    def run(inputs: dict[str, NDArray[Any]]) -> list[NDArray[np.float32]]:
+        with lock:
+            request = request_for(**{name: values.shape for name, values in inputs.items() if is_static})
+            return list(request.infer(inputs, share_inputs=True).to_tuple())
 
     return run
 
@@ -58,15 +73,4 @@ def _load_in_onnxruntime(path: Path, threads: int | None) -> NetworkFunction:
     options = onnxruntime.SessionOptions()
     options.intra_op_num_threads = threads or 0
     session = onnxruntime.InferenceSession(path, options, providers=["CPUExecutionProvider"])
-
-    def run(inputs: dict[str, NDArray[Any]]) -> NDArray[np.float32]:
-        output: NDArray[np.float32] = session.run(None, inputs)[0]
-        return output
-
-    return run
-
-
-_RUNTIMES: dict[Runtime, tuple[str, Callable[[Path, int | None], NetworkFunction]]] = {
-    "openvino": ("openvino", _load_in_openvino),
-    "onnx": ("onnxruntime", _load_in_onnxruntime),
-}
+    return partial(session.run, None)

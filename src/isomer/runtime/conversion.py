@@ -103,19 +103,19 @@ def _variable_sizes(graph: Graph) -> dict[int, Any]:
     return dict(enumerate(sides, graph.height))
 
 
-def export_onnx(module: nn.Module, inputs: Mapping[str, Tensor], sizes: Any, output: str) -> ONNXProgram:
+def export_onnx(module: nn.Module, inputs: Mapping[str, Tensor], sizes: Any, *outputs: str) -> ONNXProgram:
     """Convert a module to ONNX.
 
     Args:
         module: The module, in evaluation mode.
         inputs: An example of each argument, by the name of the input.
         sizes: Variable dimensions of each, as `dynamic_shapes` of `torch.export.export`.
-        output: Name of the output.
+        outputs: Names of the outputs.
     """
     with _quiet(), torch.no_grad():
         exported = torch.export.export(module, tuple(inputs.values()), dynamic_shapes=sizes)
         program = torch.onnx.export(
-            exported, input_names=list(inputs), output_names=[output], opset_version=_OPSET, verbose=False
+            exported, input_names=list(inputs), output_names=list(outputs), opset_version=_OPSET, verbose=False
         )
     assert program is not None
     return program

@@ -62,7 +62,7 @@ def load_appearance_network(runtime: Runtime | None = None) -> AppearanceFunctio
     run = load_network("appearance", "two passes", runtime)  # created by isomer.runtime.convert_appearance
 
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Appearance:
-        patches = run(create_inputs(image, flow_image))
+        [patches] = run(create_inputs(image, flow_image))
         rows, columns = patches.shape[1:3]
         quarters = patches[0, ..., :4].reshape(rows, columns, 2, 2)
         return Appearance(quarters.transpose(0, 2, 1, 3).reshape(2 * rows, 2 * columns), patches[0, ..., 4:].copy())

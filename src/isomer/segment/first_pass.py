@@ -1,4 +1,4 @@
-"""The first of two passes over a video: it corrects the maps and learns what the main object looks like."""
+"""The first of several passes over a video: it corrects the maps and learns what the main object looks like."""
 
 from __future__ import annotations
 
@@ -15,13 +15,14 @@ from isomer.segment.appearance_features import Appearance, AppearanceFunction, a
 from isomer.segment.key_frames import KeyFrame, Probability
 from isomer.segment.network_input import PreparedFrame
 from isomer.segment.regions import remove_regions
+from isomer.segment.third_pass import ThirdPass
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
 _APPEARANCE_INTERVAL = 4  # frames between two runs of the appearance network, the slowest; the flow carries its results
 
 
 class FirstPass:
-    """Results of the first pass, for the second one; a context manager.
+    """Results of the first pass, for the later ones; a context manager.
 
     Args:
         compute_appearance: Runs the appearance network, see `isomer.segment.appearance_features`.
@@ -31,7 +32,7 @@ class FirstPass:
         self._compute_appearance = compute_appearance
         self._features: deque[NDArray[np.float32]] = deque()  # of key frames that `learn` has yet to see
         self._appearance = AppearanceModel()
-        self._maps = Spool(np.uint8)
+        self._maps, self._memories = Spool(np.uint8), Spool(np.float32)
         self._roles: list[tuple[bool, bool]] = []  # `is_key` and `starts_shot` of every frame
 
     def __enter__(self) -> FirstPass:
@@ -41,6 +42,7 @@ class FirstPass:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         self._maps.__exit__(kind, error, trace)
+        self._memories.__exit__(kind, error, trace)
 
     def select_key_frames(self, frames: Iterable[PreparedFrame]) -> Iterator[PreparedFrame]:
         """Yield the key frames and remember which frames they are."""
@@ -74,10 +76,16 @@ class FirstPass:
             self._appearance.add(probability_from_uint8(stored), self._features.popleft(), flow)
 
     def replay(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
-        """Yield the same frames of the second pass, with the same key frames and without network inputs."""
+        """Yield the same frames of a later pass, with the same key frames and without network inputs."""
         for frame, (is_key, starts_shot) in zip(frames, self._roles, strict=True):
             yield PreparedFrame(frame, is_key, starts_shot, None)
 
     def cleaned_maps(self) -> Iterator[Probability]:
         """Yield the probability maps of the key frames without regions that do not resemble the main object."""
         return map(remove_regions, map(probability_from_uint8, self._maps), self._appearance.regions_to_remove())
+
+    def prepare_third_pass(self, frames: Iterable[Frame]) -> ThirdPass:
+        """Select the key frames that show the main object best, from the frames of the second pass."""
+        images = (prepared.frame.image for prepared in self.replay(frames) if prepared.is_key)
+        starts_shot = [starts_shot for is_key, starts_shot in self._roles if is_key]
+        return ThirdPass(zip(images, self.cleaned_maps(), strict=True), starts_shot, self._memories)

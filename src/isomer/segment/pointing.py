@@ -54,7 +54,9 @@ def segment_object_at(
             object_id = reader.objects.find_object_at(position, place.x, place.y)
         if not object_id:
             object_id = max((obj.id for obj in objects), default=0) + 1
-            correction = Correction(frame_times[position].index, add=((place.x, place.y),), object_id=object_id)
+            correction = Correction(
+                frame_times[position].index, add=((place.x, place.y),), object_id=object_id, redraw=True
+            )
             add_corrections(project, [correction])
         # The project has the options that its results were made with.
         changeable = replace(options, keep=(object_id,), **{name: getattr(defaults, name) for name in FIXED_OPTIONS})

@@ -85,7 +85,7 @@ class Segmenter:
             estimator, preset.size, self._backend.stride, preset.views, max_step, preset.key_interval
         )
         self._runner = BatchRunner(self._backend, batch, preset.views)
-        self._compute_appearance = load_appearance_network() if preset.passes == 2 else None
+        self._compute_appearance = load_appearance_network() if preset.passes > 1 else None
         self._preset = preset
         self._edges = edges
         self._window = None if crop is None else parse_crop(str(crop))
@@ -96,19 +96,19 @@ class Segmenter:
 
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
-                an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and twice if
-                `passes` is 2.
+                an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and once
+                for each of `passes`.
             object_threshold: Minimum probability of an object, in (0, 1), to track objects and set `labels`; None to
                 track none.
 
         Raises:
-            InputError: The frames or the threshold are invalid, the frames cannot be read twice, or this process is a
+            InputError: The frames or the threshold are invalid, the frames cannot be read again, or this process is a
                 fork. An invalid later frame raises when it is reached.
         """
         check_process()
         if object_threshold is not None:
             get_options(VideoOptions)["threshold"].check("object_threshold", object_threshold)
-        return self._segment(*self._open_passes(frames), object_threshold)
+        return self._segment(self._open_passes(frames), object_threshold)
 
     def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
         """Yield the probability maps of a video at the network's size.
@@ -118,7 +118,7 @@ class Segmenter:
             flow: Whether to estimate the flow to the frame before.
         """
         check_process()
-        return self._predict(*self._open_passes(frames), needs_flow=flow)
+        return self._predict(self._open_passes(frames), needs_flow=flow)
 
     def predict(self, frames: Frames) -> Generator[tuple[Frame, Probability], None, None]:
         """Yield (frame, probability map); deprecated, a call of the segmenter returns both."""
@@ -137,14 +137,15 @@ class Segmenter:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
 
-    def _open_passes(self, frames: Frames) -> tuple[Iterator[Frame], Iterator[Frame] | None]:
-        """Return the frames of the first pass and, with two passes, those of the second."""
-        frames = open_capture(frames)
-        if self._compute_appearance is None:
-            return self._read(frames), None
-        if isinstance(frames, Iterator):
-            raise InputError("frames: passes=2 reads them twice; pass a list or isomer.media.open_frames(path)")
-        return self._read(frames), self._read(frames)
+    def _open_passes(self, frames: Frames) -> list[Iterator[Frame]]:
+        """Return the frames of each pass."""
+        frames, passes = open_capture(frames), self._preset.passes
+        if passes > 1 and isinstance(frames, Iterator):
+            times = "twice" if passes == 2 else "three times"
+            raise InputError(
+                f"frames: passes={passes} reads them {times}; pass a list or isomer.media.open_frames(path)"
+            )
+        return [self._read(frames) for _ in range(passes)]
 
     def _read(self, frames: Iterable[AnyFrame]) -> Iterator[Frame]:
         """Return the validated frames, or the part of them to segment."""
@@ -152,10 +153,10 @@ class Segmenter:
         return validated if self._window is None else crop_frames(validated, self._window)
 
     def _segment(
-        self, frames: Iterator[Frame], second_frames: Iterator[Frame] | None, object_threshold: float | None
+        self, passes: list[Iterator[Frame]], object_threshold: float | None
     ) -> Generator[SegmentedFrame, None, None]:
         needs_flow = object_threshold is not None or self._edges == "matte"
-        with closing(self._predict(frames, second_frames, needs_flow, object_threshold is None)) as predictions:
+        with closing(self._predict(passes, needs_flow, object_threshold is None)) as predictions:
             segmented = refine_edges(upsample_predictions(predictions), self._edges, self._window)
             if object_threshold is None:
                 yield from map(itemgetter(0), segmented)
@@ -163,25 +164,28 @@ class Segmenter:
                 yield from track_stream(segmented, object_threshold)
 
     def _predict(
-        self, frames: Iterator[Frame], second_frames: Iterator[Frame] | None, needs_flow: bool, main_only: bool = False
+        self, passes: list[Iterator[Frame]], needs_flow: bool, main_only: bool = False
     ) -> Generator[Prediction, None, None]:
+        frames = passes[0]
         first = next(frames)
         is_large = first.image.size > _LARGE_IMAGE
         with Stages(0 if is_large else self._ahead) as stages:
             frames = stages.prefetch(chain_frames([first], frames), min(self._ahead, 1) if is_large else self._ahead)
             del first
-            if second_frames is None:
+            if self._compute_appearance is None:
                 key_frames = stages.prefetch(self._group(self._inputs.prepare(frames), needs_flow))
                 maps = self._run(key_frames, stages)
             else:
-                assert self._compute_appearance is not None
                 first_pass = stages.enter_context(FirstPass(self._compute_appearance))
                 with Stages(stages.ahead) as first_stages:
                     selected = first_pass.select_key_frames(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(selected, needs_flow=False))
                     first_pass.learn(first_stages.prefetch(self._run(key_frames, first_stages, first_pass)))
-                key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(second_frames)), needs_flow))
+                third_pass = first_pass.prepare_third_pass(passes[1]) if len(passes) == 3 else None
+                key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
                 maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
+                if third_pass:
+                    maps = third_pass.redraw(maps, main_only)
             interpolated = interpolate_frames(maps)
             predictions = stages.prefetch(keep_main_object(interpolated) if main_only else interpolated)
             if self._window is None:
@@ -190,7 +194,7 @@ class Segmenter:
                 yield from (restore_prediction(prediction, self._window) for prediction in predictions)
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
-        needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes == 2
+        needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1
         matcher = KeyFrameMatcher(self._preset.size) if needs_matches else None
         backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
         return group_by_key_frame(frames, matcher, backward_flow if needs_flow else None)

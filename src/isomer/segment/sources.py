@@ -35,18 +35,21 @@ class SegmentedSource:
     segment: Callable[[Callable[[], object]], Generator[SegmentedFrame, None, None]]
 
 
-def open_source(path: str | Path, options: VideoOptions, image16: bool) -> AbstractContextManager[SegmentedSource]:
+def open_source(
+    path: str | Path, options: VideoOptions, image16: bool, progress: bool = False
+) -> AbstractContextManager[SegmentedSource]:
     """Open a video file, a folder of images or a project file.
 
     Args:
         path: Path of the file or folder.
         options: Options of the run.
         image16: Whether outputs need frames with more than 8 bits per channel.
+        progress: Whether to show the progress of slow corrections.
 
     Raises:
         InputError: The file or an option is invalid.
     """
-    return (_open_project if is_project(path) else _open_video)(path, options, image16)
+    return _open_project(path, options, image16, progress) if is_project(path) else _open_video(path, options, image16)
 
 
 @contextmanager
@@ -62,12 +65,12 @@ def _open_video(path: str | Path, options: VideoOptions, image16: bool) -> Itera
 
 
 @contextmanager
-def _open_project(path: str | Path, options: VideoOptions, image16: bool) -> Iterator[SegmentedSource]:
+def _open_project(path: str | Path, options: VideoOptions, image16: bool, progress: bool) -> Iterator[SegmentedSource]:
     with ProjectReader(path, options, deep=image16) as project:
         options = project.project.completed(options)
 
         def segment(on_frame: Callable[[], object]) -> Generator[SegmentedFrame, None, None]:
-            maps = project.maps()
+            maps = project.maps(progress=progress)
             return restore_frames(project.frames(), maps, project.objects, options, on_frame)
 
         yield SegmentedSource(project.source, options, segment)

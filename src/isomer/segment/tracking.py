@@ -178,7 +178,7 @@ def find_objects(
             raise InputError(f"{video}: a project already; copy its two files to keep another")
         with ProjectReader(video, options) as project:
             refuse_other_results(options, project.project, ("threshold",))
-            project.maps()  # applies the corrections to the objects
+            project.maps(progress=progress)  # applies the corrections to the objects
             if sheet is not None:
                 write_image(sheet, contact_sheet(project.objects, project.frames()))
             return project.objects.objects

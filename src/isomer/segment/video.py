@@ -103,7 +103,8 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     output_formats = [find_format(name) for name in dict.fromkeys(formats)]
     warn_unused_options(options, output_formats)
     with ExitStack() as stack:
-        source = stack.enter_context(open_source(video, options, any(form.needs_image16 for form in output_formats)))
+        image16 = any(form.needs_image16 for form in output_formats)
+        source = stack.enter_context(open_source(video, options, image16, progress))
         paths = output_paths(source.frames, output, output_formats)
         render_options = RenderOptions.from_options(source.options, source.frames)
         outputs = zip(output_formats, paths, strict=True)

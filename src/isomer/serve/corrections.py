@@ -33,10 +33,11 @@ class CorrectionRequest(BaseModel):
     number: Annotated[int, Field(ge=1, le=255)] | None = Field(
         None, description="ID of the object (default: the nearest)"
     )
+    redraw: bool = Field(False, description="then let SAM 2 redraw the object in the whole shot: accurate, slow")
 
     @model_validator(mode="after")
     def _check_content(self) -> CorrectionRequest:
-        if not (self.add or self.remove or self.box):
+        if not (self.add or self.remove or self.box or self.redraw):
             raise PydanticCustomError("empty", "empty; give points to add or to remove, or a box")
         if self.box is not None:
             x, y, width, height = self.box

@@ -69,7 +69,7 @@ def write_result(
         frame_bytes = count_pixel_bytes(request.kind) * source.size[0] * source.size[1]
         quota = _FolderQuota(Path(scratch), max_bytes, frame_bytes)
         preview = Preview(folder / "preview.mp4")
-        with JobResults(folder, source, options.threshold, preview.frames) as results:
+        with JobResults(folder, source, options.threshold, preview.frames, report) as results:
             writer = _ResultWriter(request, source, results, preview, Path(scratch) / path.name)
             if request.kind in OUTPUT_FORMATS:
                 writer.write_output(quota, report)

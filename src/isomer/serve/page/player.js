@@ -8,13 +8,14 @@ import { ObjectList } from "./objects.js";
 import { Playback } from "./playback.js";
 import { Renderer } from "./renderer.js";
 import { findVideo, saveVideo } from "./saved-videos.js";
-import { read, request } from "./server.js";
+import { read, request, sleep } from "./server.js";
 import * as settings from "./settings.js";
 import { connectShortcuts } from "./shortcuts.js";
 import { isVisible, showView } from "./views.js";
 import { Zoom } from "./zoom.js";
 
 const MAX_LISTED_FRAMES = 600; // of a video whose objects are looked for unasked
+const POLL_MS = 1000;
 const THUMBNAIL_HEIGHT = 54;
 const $ = (id) => document.getElementById(id);
 const selected = (name) => document.querySelector(`[name=${name}]:checked`).value;
@@ -88,6 +89,7 @@ export function connectPlayer(description) {
   $("zoom-out").onclick = () => zoom.reduce();
   $("full-screen").onclick = toggleFullScreen;
   $("find-objects").onclick = findObjects;
+  $("redraw").onclick = () => correct({ redraw: true });
   $("undo").onclick = undo;
   connectShortcuts(
     {
@@ -179,6 +181,7 @@ async function changeChoices() {
   if (opened.isLoading) return;
   opened.isLoading = true;
   describeCorrections();
+  if (opened.job.corrections.length) showRedrawing(opened).catch(() => {}); // errors are those of the preview
   try {
     while (opened.isStale) {
       opened.isStale = false;
@@ -197,6 +200,17 @@ async function changeChoices() {
       describeCorrections();
       saveSettings();
     }
+  }
+}
+
+/** While the preview is loading, show how far the server is with redrawing a shot. */
+async function showRedrawing(opened) {
+  while (opened.isLoading) {
+    await sleep(POLL_MS, opened.signal);
+    if (!opened.job.corrections.some(({ redraw }) => redraw)) continue;
+    const files = await (await request(`v1/jobs/${opened.job.id}/results`, { signal: opened.signal })).json();
+    const file = files.find(({ frames_total }) => frames_total);
+    if (file && opened.isLoading) $("correction-state").textContent = `Redrawing: ${Math.floor((100 * file.frames_done) / file.frames_total)} %`;
   }
 }
 

@@ -1,0 +1,74 @@
+"""Redraw an object in the frames of a shot with SAM 2, from its masks in a few reference frames."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.objects.change_model import to_probability
+from isomer.objects.close_up import BACKGROUND, CloseUp, Mask, iou, touched_regions
+from isomer.objects.mask_corrector import Probability
+from isomer.objects.references import Reference, nearest_memories
+from isomer.runtime.sam2 import Logits, Memory
+
+_MAX_GROWTH = 4  # times the area of the largest reference, above which a lost object cannot return on its own
+_CERTAIN = 0.9  # mean probability of a certain region
+_SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
+_BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays with it
+
+
+class Redrawer:
+    """Finds one object, frame after frame, from at least one reference; these are given by their position."""
+
+    def __init__(self, references: Mapping[int, Reference]) -> None:
+        self._references = references
+        self._mask: Mask | None = None  # of the frame before; None if the object was not visible
+        self._memory: Memory | None = None
+
+    def __call__(self, position: int, image: NDArray[np.uint8], rough: Mask) -> Logits:
+        """Return the logits of the object in the next frame; `rough` says where to look first, and may be empty."""
+        memories, around = nearest_memories(self._references, position), self._expect(rough)
+        view = CloseUp(image, around)
+        found = view.find(memories, self._memory)
+        if not found and around.any():  # search the whole frame
+            view = CloseUp(image, np.zeros_like(around))
+            found = view.find(memories, self._memory)
+        elif found and view.cuts_off(found.logits > 0):
+            view = CloseUp(image, around | (found.logits > 0))
+            found = view.find(memories, self._memory)
+        if not found or self._is_occluder(found.logits > 0, rough):
+            self._mask = self._memory = None
+            return np.full(rough.shape, BACKGROUND, np.float32)
+        self._mask, self._memory = found.logits > 0, view.memorize(found)
+        return found.logits
+
+    def skip(self, position: int, mask: Mask) -> None:
+        """Go on from a frame whose mask is known."""
+        is_visible = mask.any() and position in self._references
+        self._mask, self._memory = (mask, self._references[position].memory) if is_visible else (None, None)
+
+    def _expect(self, rough: Mask) -> Mask:
+        """Return where the object probably is: in the regions that it was in, unless these are too small for it."""
+        if self._mask is None:
+            return rough
+        regions = touched_regions(rough, self._mask)
+        return regions if 2 * regions.sum() > self._mask.sum() else rough | self._mask
+
+    def _is_occluder(self, mask: Mask, rough: Mask) -> bool:
+        """Whether a mask is of somebody in front of the camera: in close-ups SAM 2 cannot compare sizes."""
+        largest = max(reference.area for reference in self._references.values())
+        return self._mask is None and bool(mask.mean() > _MAX_GROWTH * largest) and iou(mask, rough) < 0.5
+
+
+def replace_object(probability: Probability, logits: Logits, *, keep_uncertain: bool) -> Probability:
+    """Return a map in which an object replaces the regions that it touches; others stay, uncertain ones on request."""
+    count, labels = cv2.connectedComponents((probability >= 0.5).view(np.uint8))
+    areas, sums = (np.bincount(labels.ravel(), weights, count) for weights in (None, probability.ravel()))
+    stays = keep_uncertain | (sums >= _CERTAIN * areas)
+    stays[0] = stays[labels[logits > 0]] = False
+    others = stays[labels]
+    others |= (cv2.dilate(others.view(np.uint8), _BORDER) > 0) & (labels == 0)
+    return np.asarray(np.maximum(to_probability(_SHARPNESS * logits), probability * others), np.float32)

@@ -1,0 +1,229 @@
+"""Redraw the object of a shot with SAM 2, as the corrections so far describe it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import islice
+from typing import TYPE_CHECKING
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.interpolation import interpolate
+from isomer.flow.key_frames import split_into_shots
+from isomer.flow.warp import resize_map
+from isomer.media import Frame, LabelMap
+from isomer.media.annotations.rle import decode_rle
+from isomer.media.images.resize import downscale, network_size
+from isomer.media.labels import extend_labels, resize_labels
+from isomer.objects.change_model import to_logits
+from isomer.objects.click_regions import find_cells
+from isomer.objects.close_up import CloseUp, Mask, iou
+from isomer.objects.marks import Marks
+from isomer.objects.mask_corrector import Probability
+from isomer.objects.redrawing import Redrawer, replace_object
+from isomer.objects.references import Reference, nearest_memories, select_references
+from isomer.objects.shot_corrections import draw_box, most_frequent_id
+from isomer.objects.shot_frames import find_affected_frames
+from isomer.objects.tracked_object import EditedMaps, FrameTime
+from isomer.runtime.sam2 import Logits, PointKind
+from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
+
+if TYPE_CHECKING:
+    from isomer.objects.corrections import Correction
+
+_SIZE = 512  # redrawn maps have about as many pixels as a square of this side
+_KEY_INTERVAL = 2  # every second frame follows by optical flow
+_SAME_OBJECT = 0.8  # IoU before and after the corrections of a frame, below which they ask for another object
+
+
+class ShotRedrawer:
+    """Redraws a shot, as far as corrections reach.
+
+    Args:
+        read_frames: Reads frames of the video in order, at least those at the given positions.
+        times: Index and time of all frames.
+        position: Position of a frame of the shot.
+        maps: Probability maps of the video times 255; they are changed.
+        labels: Label maps of the video; they are changed.
+        threshold: Minimum probability of an object.
+    """
+
+    def __init__(
+        self,
+        read_frames: Callable[[Collection[int]], Iterable[Frame]],
+        times: Sequence[FrameTime],
+        position: int,
+        maps: EditedMaps,
+        labels: EditedMaps,
+        threshold: float,
+    ) -> None:
+        self._read_frames, self._maps, self._labels, self._threshold = read_frames, maps, labels, threshold
+        self._positions = {frame.index: n for n, frame in enumerate(times)}
+        self._ids: list[int] = []  # of the objects that are being redrawn
+        height, width = maps[position].shape
+        self._max_size = network_size(width, height, 2 * _SIZE, 2)  # of images that wait on disk
+        self._shape = network_size(width, height, _SIZE, 2)[::-1]
+        frames = (frame for _, frame in self._read(find_affected_frames([position], len(times))))
+        shots = {self._positions[frame.index]: shot for shot, _, frame in split_into_shots(frames)}
+        self._shot = [n for n, shot in shots.items() if shot == shots[position]]
+
+    def redraw(
+        self,
+        ids: Collection[int],
+        corrections: Iterable[Correction],
+        report: Callable[[int, int], object],
+        *,
+        is_added: bool,
+    ) -> bool:
+        """Redraw some objects as one; return False, and change nothing, if the shot does not show them clearly.
+
+        Args:
+            ids: IDs of the objects, at least one.
+            corrections: Corrections so far, also of other objects and shots.
+            report: Called with the number of finished key frames and that of all.
+            is_added: Whether corrections have added the object, so that the maps of other frames know little of it.
+        """
+        self._ids = list(ids)
+        by_position = defaultdict(list)
+        for correction in corrections:
+            position = self._positions.get(correction.frame, -1)
+            if position in self._shot and (own := self._restrict(correction, position, is_added)):
+                by_position[position].append(own)
+        references, corrected = self._create_references(by_position, is_added)
+        if not references:
+            return False
+        keys = sorted({*self._shot[::_KEY_INTERVAL], self._shot[-1], *corrected})
+        maps = {}
+        for position, logits in self._draw(keys, Redrawer(references), corrected):
+            maps[position] = probability_to_uint8(
+                replace_object(self._read_map(position), logits, keep_uncertain=False)
+            )
+            report(len(maps), len(keys))
+        nearest = np.full_like(self._labels[keys[0]], min(ids))
+        for position, probability in self._interpolate(maps):
+            # Pixels get the ID of the nearest object that was there, or in the frame before if there was none.
+            labels = self._labels[position] * np.isin(self._labels[position], self._ids)
+            nearest = extend_labels(labels) if labels.any() else nearest
+            self._write(position, probability, nearest)
+        return True
+
+    def _restrict(self, correction: Correction, position: int, is_added: bool) -> Correction | None:
+        """Return the part of a correction that is about the objects, if there is one."""
+        if correction.object_id is not None:
+            return correction if correction.has_marks and correction.object_id in self._ids else None
+        labels = self._labels[position]
+        cells = zip(correction.add, find_cells(correction.add, labels.shape), strict=True)
+        own = replace(correction, add=tuple(point for point, cell in cells if labels[cell] in self._ids))
+        area = draw_box(own.box or (0, 0, 0, 0), labels.shape)
+        if own.mask:
+            area = resize_labels(decode_rle(**own.mask).astype(np.uint8), labels.shape) > 0
+        if most_frequent_id(labels[area]) not in (0, *self._ids):
+            own = replace(own, box=None, mask=None)
+        if is_added and not np.isin(labels, self._ids).any():
+            return None  # the object may be there all the same
+        return own if own.has_marks else None
+
+    def _create_references(
+        self, corrections: Mapping[int, Sequence[Correction]], is_added: bool
+    ) -> tuple[dict[int, Reference], dict[int, Logits]]:
+        """Return the references, and the logits of the corrected frames, both by position."""
+        frames = ((frame.image, self._read_map(position)) for position, frame in self._read(self._shot))
+        selected = {}
+        if not is_added:
+            selected = {self._shot[n]: found for n, found in select_references(frames, len(self._shot)).items()}
+        own: dict[int, Reference] = {}
+        corrected = {}
+        for position, frame in self._read(corrections):
+            marks = self._read_marks(position, corrections[position])
+            view, memories = CloseUp(frame.image, marks.area), nearest_memories(selected | own, position)
+            found = view.find(memories) if memories else None
+            corrected[position] = logits = marks.draw(frame.image, view, memories, found.logits if found else None)
+            if (logits > 0).any():
+                own[position] = Reference.create(CloseUp(frame.image, logits > 0), logits)
+                if not found or iou(found.logits > 0, logits > 0) < _SAME_OBJECT:
+                    selected = {}
+        return selected | own, corrected
+
+    def _read_marks(self, position: int, corrections: Sequence[Correction]) -> Marks:
+        """Return what the corrections of a frame say together."""
+        probability = self._read_map(position)
+        marks = Marks(to_logits(probability))
+        for correction in corrections:
+            if correction.mask is not None:  # the map has it only coarsely
+                area = resize_map(decode_rle(**correction.mask).astype(np.float32), *self._shape)
+                labels = resize_labels(self._labels[position], self._shape)
+                is_other = ~np.isin(labels, (0, most_frequent_id(labels[area > 0.5])))
+                marks = Marks(to_logits(np.maximum(area, is_other * probability)), is_painted=True)
+            elif correction.box is not None:
+                marks = Marks(to_logits(probability), box=correction.box)
+            marks.clicks += [(x, y, PointKind.INSIDE) for x, y in correction.add]
+            marks.clicks += [(x, y, PointKind.OUTSIDE) for x, y in correction.remove]
+        return marks
+
+    def _draw(
+        self, keys: Sequence[int], redraw: Redrawer, corrected: Mapping[int, Logits]
+    ) -> Iterator[tuple[int, Logits]]:
+        """Yield the logits of the key frames: backward from the first corrected one, then forward.
+
+        Coming from the start of the shot instead, SAM 2 might follow something that looks like the object.
+        """
+        start = min((position for position, logits in corrected.items() if logits.max() > 0), default=keys[0])
+        count = keys.index(start) + 1
+        with Spool(np.uint8) as images:
+            frames = ((position, frame.image) for position, frame in self._read(keys))
+            for _, image in islice(frames, count):
+                images.append(downscale(image, self._max_size) if image.shape[1] > self._max_size[0] else image)
+            backward = ((keys[n], images[n]) for n in reversed(range(count)))
+            for run in (backward, frames):
+                for position, image in run:
+                    if position in corrected:
+                        redraw.skip(position, corrected[position] > 0)
+                        yield position, corrected[position]
+                    else:
+                        yield position, redraw(position, image, self._read_map(position) >= 0.5)
+                if start in corrected:
+                    redraw.skip(start, corrected[start] > 0)
+
+    def _interpolate(self, keys: Mapping[int, NDArray[np.uint8]]) -> Iterator[tuple[int, Probability]]:
+        """Yield the map of each frame with its position, from those of the key frames times 255."""
+        matcher, before = KeyFrameMatcher(_SIZE), np.empty(0, np.float32)
+        between: list[Frame] = []
+        for position, frame in self._read(self._shot):
+            if position not in keys:
+                between.append(frame)
+                continue
+            after = probability_from_uint8(keys[position])
+            if interval := matcher(between, frame, starts_shot=False):
+                for other, probability in interpolate(before, after, interval.between):
+                    yield self._positions[other.index], probability
+            yield position, after
+            before, between = after, []
+
+    def _read(self, positions: Collection[int]) -> Iterator[tuple[int, Frame]]:
+        wanted = set(positions)
+        numbered = ((self._positions[frame.index], frame) for frame in self._read_frames(sorted(wanted)))
+        return islice(((position, frame) for position, frame in numbered if position in wanted), len(wanted))
+
+    def _read_map(self, position: int) -> Probability:
+        """Return the map of the object, changed so that its mask is that at the threshold 0.5."""
+        probability = resize_map(probability_from_uint8(self._maps[position]), *self._shape)
+        own = np.where(self._find_others(position, self._shape), 0, probability)
+        return np.asarray(np.interp(own, (0, self._threshold, 1), (0, 0.5, 1)), np.float32)
+
+    def _write(self, position: int, probability: Probability, ids: LabelMap) -> None:
+        """Replace the object in the map and the labels of a frame."""
+        old = resize_map(probability_from_uint8(self._maps[position]), *probability.shape)
+        self._maps[position] = probability_to_uint8(
+            np.maximum(probability, old * self._find_others(position, old.shape))
+        )
+        mask = resize_map(probability, *ids.shape) >= self._threshold
+        others = self._labels[position] * self._find_others(position, ids.shape)
+        self._labels[position] = np.where(mask, ids, others).astype(np.uint8)
+
+    def _find_others(self, position: int, shape: tuple[int, ...]) -> Mask:
+        """Return the pixels that are nearest to objects that are not redrawn."""
+        return ~np.isin(resize_labels(extend_labels(self._labels[position]), shape), [0, *self._ids])

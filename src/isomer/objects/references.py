@@ -1,0 +1,67 @@
+"""Select reference frames: those whose masks tell SAM 2 which object to redraw in the others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.objects.change_model import to_logits
+from isomer.objects.close_up import CloseUp, iou
+from isomer.objects.mask_corrector import Probability
+from isomer.runtime.sam2 import Logits, Memory
+
+_CANDIDATES = 6  # number of frames that are tried
+_MIN_AGREEMENT = 0.5  # IoU with the maps of other frames below which SAM 2 cannot follow the object
+_TOLERANCE = 0.9  # fraction of the best agreement that a reference needs
+_NEAREST = 3  # number of references with which a frame is compared
+
+
+class Reference(NamedTuple):
+    """The object in a reference frame."""
+
+    memory: Memory
+    area: float  # fraction of the frame
+
+    @classmethod
+    def create(cls, close_up: CloseUp, logits: Logits) -> Reference:
+        """Create the reference of a frame from the logits of its object."""
+        return cls(close_up.memorize(logits), float(np.mean(logits > 0)))
+
+
+def select_references(frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int) -> dict[int, Reference]:
+    """Return references, by position, among the next `count` images with their probability maps; maybe none.
+
+    A frame is one if SAM 2 finds from it what the maps of most other frames show. So neither a frame with half of the
+    object is, nor one with a passer-by.
+    """
+    candidates = dict(_find_candidates(frames, count))
+    references = {n: Reference.create(view, view.outline(rough)) for n, (view, rough) in candidates.items()}
+
+    def agreement(position: int) -> float:
+        memories = [references[position].memory]
+        results = ((view.find(memories), rough) for n, (view, rough) in candidates.items() if n != position)
+        return float(np.median([iou(found.logits > 0, rough > 0) if found else 0 for found, rough in results] or [0]))
+
+    scores = {position: agreement(position) for position in candidates}
+    needed = max(_MIN_AGREEMENT, _TOLERANCE * max(scores.values(), default=0))
+    return {position: reference for position, reference in references.items() if scores[position] >= needed}
+
+
+def nearest_memories(references: Mapping[int, Reference], position: int) -> list[Memory]:
+    """Return the memories for a frame; its own only if there is no other, because that would repeat its errors."""
+    others = sorted(references.keys() - {position}, key=lambda other: (abs(other - position), other))
+    return [references[other].memory for other in others[:_NEAREST] or references]
+
+
+def _find_candidates(
+    frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int
+) -> Iterator[tuple[int, tuple[CloseUp, Logits]]]:
+    """Yield the frame with the most certain map of each of some equal parts, if it has an object."""
+    for part in np.array_split(np.arange(count), min(_CANDIDATES, count)):
+        numbered = ((int(position), *next(frames)) for position in part)
+        position, image, probability = max(numbered, key=lambda frame: iou(frame[2] > 0.8, frame[2] > 0.2))
+        if (probability > 0.5).any():
+            yield position, (CloseUp(image, probability > 0.5), to_logits(probability))

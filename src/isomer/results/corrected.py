@@ -1,0 +1,56 @@
+"""Results of corrections on disk, so that a shot is redrawn once and not for every output."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import zipfile
+from collections.abc import Callable, Collection, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from isomer.errors import InputError
+from isomer.media import Frame
+from isomer.objects.corrections import Correction, apply_corrections
+from isomer.objects.tracked_object import EditedMaps, MapSequence
+from isomer.objects.video_objects import VideoObjects
+from isomer.results.archive import create_archive, read_objects, read_stored_maps, store_maps, store_objects
+
+
+@dataclass(frozen=True)
+class CorrectionCache:
+    """Applies corrections as `apply_corrections` does, with its arguments. Its files can be deleted at any time."""
+
+    prefix: Path  # start of the paths of the files; another one for other maps, objects or thresholds
+    read_frames: Callable[[Collection[int]], Iterable[Frame]]
+    maps: MapSequence
+    objects: VideoObjects
+    threshold: float
+    report: Callable[[int, int], object]
+
+    def apply(self, corrections: Sequence[Correction], *, store: bool = False) -> tuple[EditedMaps, VideoObjects]:
+        """Return the maps and the objects after corrections; `store` keeps the result of quick ones too."""
+        if not corrections:
+            return EditedMaps(self.maps), self.objects
+        text = json.dumps([correction.to_dict() for correction in corrections], sort_keys=True)
+        path = Path(f"{self.prefix}-{hashlib.sha256(text.encode()).hexdigest()[:16]}.zip")
+        with suppress(OSError, zipfile.BadZipFile, InputError, KeyError, ValueError):  # missing or damaged
+            return self._read(path)
+        done = max((count for count, correction in enumerate(corrections[:-1], 1) if correction.redraw), default=0)
+        maps, objects = self.apply(corrections[:done])
+        maps, objects = apply_corrections(
+            self.read_frames, maps, objects, corrections, self.threshold, done=done, report=self.report
+        )
+        if (store or corrections[-1].redraw) and maps.edited:
+            with suppress(OSError, InputError), create_archive(path) as archive:  # the folder may be read-only
+                store_maps(archive, "maps", maps.edited.items())
+                store_maps(archive, "objects", EditedMaps(objects.labels).edited.items())
+                store_objects(archive, objects.objects)
+        return maps, objects
+
+    def _read(self, path: Path) -> tuple[EditedMaps, VideoObjects]:
+        maps, labels = EditedMaps(self.maps), EditedMaps(self.objects.labels)
+        with zipfile.ZipFile(path) as archive:
+            maps.edited, labels.edited = read_stored_maps(archive, "maps"), read_stored_maps(archive, "objects")
+            return maps, VideoObjects(read_objects(archive), self.objects.frame_times, labels)

@@ -1,0 +1,109 @@
+"""Runs SAM 2 (Ravi et al., 2024): the mask of an object from points, a rough mask, or its masks in other frames.
+
+The weights are in the package, see `weights/sam2.md`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import IntEnum
+from typing import Any, NamedTuple
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.runtime.bundled import Runtime, load_network
+
+SIDE = 448
+"""Side of the square to which images are resized: exactly four of the encoder's attention windows."""
+MASK_SIDE = SIDE // 4
+"""Side of the masks that the network returns."""
+
+Logits = NDArray[np.float32]
+"""Logits of an object, float32 [h, w]: positive on it."""
+
+
+class PointKind(IntEnum):
+    """What a point says about the object; the numbers are the network's."""
+
+    NOTHING = -1
+    OUTSIDE = 0
+    INSIDE = 1
+    TOP_LEFT = 2
+    BOTTOM_RIGHT = 3
+
+
+PromptPoint = tuple[float, float, PointKind]
+"""x and y as fractions of the image's sides, and what is there."""
+
+
+class Features(NamedTuple):
+    """Features of an image at strides 4, 8 and 16; float16, because those of many frames are kept (1.6 MB each)."""
+
+    fine: NDArray[np.float16]
+    middle: NDArray[np.float16]
+    coarse: NDArray[np.float16]
+
+
+class Proposal(NamedTuple):
+    """One of the network's answers."""
+
+    logits: Logits  # [MASK_SIDE, MASK_SIDE]
+    quality: float  # the network's estimate of the IoU with the true mask
+    pointer: NDArray[np.float32]  # description of the whole object, [256]
+    is_visible: bool  # whether the object is in the image at all
+
+
+class Memory(NamedTuple):
+    """An image with the mask of an object, by which it is found in other images."""
+
+    cells: NDArray[np.float32]
+    pointer: NDArray[np.float32]
+
+
+class Sam2:
+    """The network, without any state of a video; `runtime` as for `load_network`."""
+
+    def __init__(self, runtime: Runtime | None = None) -> None:
+        self._encode, self._memorize, self._attend, self._decode = (
+            load_network(f"sam2_{part}", "SAM 2", runtime, is_static=False)
+            for part in ("encoder", "memory_encoder", "memory_attention", "decoder")
+        )
+
+    def encode(self, image: NDArray[np.uint8]) -> Features:
+        """Return the features of an RGB image, uint8 [H, W, 3]; this takes longer than all other steps together."""
+        interpolation = cv2.INTER_AREA if min(image.shape[:2]) > SIDE else cv2.INTER_CUBIC
+        outputs = self._encode({"image": cv2.resize(image, (SIDE, SIDE), interpolation=interpolation)})
+        return Features(*(values.astype(np.float16) for values in outputs))
+
+    def attend(self, features: Features, references: Sequence[Memory], previous: Memory | None = None) -> Features:
+        """Return features in which `decode` finds the object of some reference frames and of the frame before."""
+        memories = [*references, *([previous] if previous else [])]
+        inputs: dict[str, NDArray[Any]] = {
+            "coarse": features.coarse.astype(np.float32),
+            "memories": np.stack([memory.cells for memory in memories]),
+            "pointers": np.stack([memory.pointer for memory in memories]),
+            "ages": (np.arange(len(memories)) >= len(references)).astype(np.int64),
+        }
+        return features._replace(coarse=self._attend(inputs)[0].astype(np.float16))
+
+    def decode(
+        self, features: Features, points: Sequence[PromptPoint] = (), mask: Logits | None = None
+    ) -> list[Proposal]:
+        """Return four masks: the first for a prompt that is clear, the others for one with several meanings."""
+        inputs = {name: values.astype(np.float32) for name, values in features._asdict().items()}
+        mask = np.zeros((1, 1), np.float32) if mask is None else mask
+        inputs["mask"] = cv2.resize(mask, (MASK_SIDE, MASK_SIDE), interpolation=cv2.INTER_AREA)
+        inputs["points"] = np.array(points or [(0, 0, PointKind.NOTHING)], np.float32)
+        logits, qualities, pointers, visibility = self._decode(inputs)
+        return [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility[0] > 0)) for n in range(4)]
+
+    def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
+        """Return the memory of a given mask, which counts as certain, or of one that the network has proposed."""
+        if isinstance(mask, Proposal):
+            pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, (SIDE, SIDE)) / 2)) / 2
+        else:
+            pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
+            probability = (cv2.resize(mask, (SIDE, SIDE)) > 0).astype(np.float32)
+        return Memory(self._memorize({"coarse": features.coarse.astype(np.float32), "mask": probability})[0], pointer)

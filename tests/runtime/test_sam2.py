@@ -1,0 +1,62 @@
+"""SAM 2 as it is converted, against the library that it comes from, and in both runtimes."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import cv2
+import numpy as np
+import pytest
+from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
+
+from isomer.objects.close_up import iou, load_sam2
+from isomer.runtime.sam2 import MASK_SIDE, SIDE, PointKind, Sam2
+
+FRAMES = list(render_boxes(BOXES, 20))
+
+
+@pytest.mark.parametrize("runtime", ["openvino", "onnx"])
+def test_the_object_of_one_frame_is_found_in_another(runtime):
+    sam = Sam2(runtime)
+    (first, labels), (last, truth) = FRAMES[0], FRAMES[-1]
+    memory = sam.memorize(sam.encode(first.image), (labels == 2) - np.float32(0.5))
+    found = max(sam.decode(sam.attend(sam.encode(last.image), [memory])), key=lambda proposal: proposal.quality)
+    assert found.is_visible
+    assert iou(cv2.resize(found.logits, (WIDTH, HEIGHT)) > 0, truth == 2) > 0.9
+
+
+def test_threads_can_share_a_network():
+    sam = load_sam2()
+    features = sam.encode(FRAMES[0][0].image)
+
+    def decode(x):
+        return sam.decode(features, [(x, 0.5, PointKind.INSIDE)])[0].logits
+
+    places = np.linspace(0.1, 0.9, 12)
+    with ThreadPoolExecutor(4) as pool:
+        np.testing.assert_array_equal(list(pool.map(decode, places)), list(map(decode, places)))
+
+
+def test_the_parts_track_as_the_library_does():
+    torch, transformers = pytest.importorskip("torch"), pytest.importorskip("transformers")
+    from isomer.runtime import convert_sam2 as parts
+
+    torch.manual_seed(0)
+    sam = transformers.Sam2VideoModel(parts.resize_config(transformers.Sam2VideoConfig())).eval().requires_grad_(False)
+    for parameter in sam.parameters():
+        parameter += 0.05 * torch.randn_like(parameter)  # many begin as 0
+    sam.mask_decoder.pred_obj_score_head.proj_out.bias += 100  # the object is visible
+    images = torch.tensor(np.stack([cv2.resize(FRAMES[n][0].image, (SIDE, SIDE)) for n in (0, 19)]))
+    mask = torch.tensor(cv2.resize(FRAMES[0][1], (SIDE, SIDE)) == 2).float()
+
+    video = (images / 255 - torch.tensor([0.485, 0.456, 0.406])) / torch.tensor([0.229, 0.224, 0.225])
+    session = transformers.Sam2VideoInferenceSession(video.permute(0, 3, 1, 2), SIDE, SIDE, dtype=torch.float32)
+    session.add_mask_inputs(session.obj_id_to_idx(1), 0, mask[None, None])
+    session.obj_with_new_inputs = [1]
+    sam(session, frame_idx=0)
+    expected = sam(session, frame_idx=1).pred_masks[0, 0]
+
+    first, (fine, middle, coarse) = map(parts.Encoder(sam), images)
+    memory, pointer = parts.MemoryEncoder(sam)(first[2], mask), session.get_output(0, 0, "object_pointer")
+    coarse = parts.MemoryAttention(sam)(coarse, memory[None], pointer.view(1, -1), torch.tensor([0]))
+    no_prompt = torch.zeros(MASK_SIDE, MASK_SIDE), torch.tensor([[0.0, 0.0, PointKind.NOTHING]])
+    logits, qualities, _, _ = parts.Decoder(sam)(fine, middle, coarse, *no_prompt)
+    assert (logits[1 + qualities[1:].argmax()] - expected).std() < 0.005 * expected.std()  # its memories are bfloat16

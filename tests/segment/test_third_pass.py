@@ -1,0 +1,65 @@
+"""With three passes, SAM 2 mends what the network gets wrong in some frames."""
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+
+from isomer import Segmenter
+from isomer.errors import InputError
+from isomer.formats import BATCH_MANIFEST
+from isomer.objects.close_up import iou
+from isomer.objects.redrawing import replace_object
+from isomer.options import VideoOptions
+from isomer.output_settings import resume_options
+
+
+class ForgetfulBackend(ColorBackend):
+    """Misses the lower half of the third frame."""
+
+    calls = 0
+
+    def start(self, frames, flows):
+        maps = super().start(frames, flows)()
+        self.calls += 1
+        if self.calls == 3:
+            maps[:, maps.shape[1] // 2 :] = 0
+        return lambda: maps
+
+
+@pytest.fixture
+def segment(monkeypatch):
+    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_: ForgetfulBackend())
+    return lambda images, passes=3: [r.mask() for r in Segmenter(passes=passes, key_interval=1, smoothing=0)(images)]
+
+
+def test_a_missing_part_comes_from_other_frames_and_each_shot_has_its_own_object(segment):
+    one = list(render_boxes([MovingBox(RED, (70, 80), lambda n: (40 + 4 * n, 60))], 4))
+    other = list(render_boxes([MovingBox(BLUE, (50, 40), lambda n: (220, 20 + 4 * n))], 2))
+    images = [frame.image for frame, _ in one] + [frame.image + (255 - frame.image) // 3 for frame, _ in other]
+    assert iou(segment(images, passes=1)[2], one[2][1] > 0) < 0.6
+    for mask, (_, truth) in zip(segment(images), one + other, strict=True):
+        assert iou(mask, truth > 0) > 0.9
+
+
+def test_nothing_is_drawn_in_a_video_without_an_object(segment):
+    assert not np.any(segment([frame.image for frame, _ in render_boxes([], 2)]))
+
+
+def test_frames_that_can_be_read_only_once_are_refused(segment):
+    with pytest.raises(InputError, match="passes=3 reads them three times"):
+        segment(iter([]))
+
+
+@pytest.mark.parametrize("keep_uncertain", [False, True])
+def test_other_objects_stay_if_they_are_certain_or_wanted(keep_uncertain):
+    probability = np.float32([[1, 1, 0, 0.95, 0, 0.6]]).repeat(20, 1)
+    logits = np.float32([[9, -9, -9, -9, -9, -9]]).repeat(20, 1)
+    result = replace_object(probability, logits, keep_uncertain=keep_uncertain)
+    assert result[0, 10::20] == pytest.approx([1, 0, 0, 0.95, 0, 0.6 * keep_uncertain], abs=1e-4)
+
+
+@pytest.mark.parametrize("stored", [(2, 2, "float"), (1, 3, "int8")])
+def test_an_unfinished_run_goes_on_with_what_best_meant_when_it_began(stored, tmp_path):
+    settings = dict(zip(("views", "passes", "precision"), stored, strict=True))
+    preset = resume_options(VideoOptions(quality="best"), settings, tmp_path, BATCH_MANIFEST).preset_values
+    assert (preset.views, preset.passes, preset.precision) == stored
