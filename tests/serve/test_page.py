@@ -92,3 +92,22 @@ def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
             masks = [np.asarray(Image.open(io.BytesIO(archive.read(name)))) for name in sorted(archive.namelist())]
         assert (len(masks), masks[5][60, 66], masks[5][70, 152]) == (30, 255, 0)
         assert not [error for error in errors(browser) if "ERR_CONNECTION" not in error]
+
+
+def test_a_shot_is_redrawn_with_progress(browser: Any, tmp_path: Path) -> None:
+    state = "document.getElementById('correction-state').textContent"
+    with Server(tmp_path / "jobs") as server:
+        browser.get(server.address)
+        until(browser, "document.querySelector('[name=quality]')")
+        browser.find_element("id", "file").send_keys(str(encode_images(tmp_path / "two.mp4", two_squares(16))))
+        until(browser, is_shown("range"))
+        browser.find_element("id", "begin").click()
+        until(browser, is_shown("player"))
+        browser.find_element("id", "redraw").click()
+        until(browser, f"{state}.startsWith('Redrawing: ')")
+        until(browser, f"{state} === '1 correction'")
+        go_to_frame(browser, 15)
+        choose_view(browser, "mask")
+        for point, color in ((ORANGE, WHITE), (NOTHING, BLACK)):
+            until_pixel(browser, point, color)
+        assert not errors(browser)
