@@ -34,12 +34,15 @@ def keep_main_object(predictions: Iterable[Prediction]) -> Iterator[Prediction]:
 def _find_others(probability: Probability) -> NDArray[np.bool_]:
     """Return whether each label of `label_regions` is of another object."""
     count, labels = label_regions(probability)
-    areas = np.bincount(labels.ravel(), minlength=count)
-    areas[0] = 0
+    if count <= 2:
+        return np.zeros(count, bool)
+    pixels = np.flatnonzero(labels > 0)  # most others are background
+    regions = labels.take(pixels)
+    areas = np.bincount(regions, minlength=count)
     main = int(areas.argmax())
-    sums = np.bincount(labels.ravel(), probability.ravel(), count)
+    sums = np.bincount(regions, probability.take(pixels), count)
     is_other = np.asarray((areas < _SMALL * areas[main]) & (sums < _CERTAIN * areas), bool)
     if is_other.any():
         distance = cv2.distanceTransform((labels != main).view(np.uint8), cv2.DIST_L2, 3)
-        is_other[np.unique(labels[distance < _DISTANCE * np.sqrt(areas[main])])] = False
+        is_other[regions[distance.take(pixels) < _DISTANCE * np.sqrt(areas[main])]] = False
     return is_other

@@ -76,18 +76,19 @@ class EdgeRefiner:
         for window, fit, weight in self._fit_alpha(_REFINED):
             values = result[window]
             is_uncertain = np.minimum(values, 1 - values) > _CERTAIN
-            if not is_uncertain.any():
+            pixels = np.flatnonzero(is_uncertain)  # taking them by index is several times as fast as by the mask
+            if not pixels.size:
                 continue
-            probability = values[is_uncertain]
-            colors = [plane[0] for plane in color_planes(self._image[window][is_uncertain][None])]
-            target = 0.5 * apply_fit([plane[is_uncertain] for plane in fit], colors) + 0.25
+            probability = values.take(pixels)
+            colors = [plane[0] for plane in color_planes(self._image[window].reshape(1, -1, 3).take(pixels, 1))]
+            target = 0.5 * apply_fit([plane.take(pixels) for plane in fit], colors) + 0.25
             target = np.clip(target, np.minimum(probability, 0.25), np.maximum(probability, 0.75))
             uncertainty = np.minimum(
                 (np.minimum(probability, 1 - probability) - np.float32(_CERTAIN))
                 * np.float32(1 / (_UNCERTAIN - _CERTAIN)),
                 1,
             )
-            values[is_uncertain] = probability + weight[is_uncertain] * uncertainty * (target - probability)
+            values[is_uncertain] = probability + weight.take(pixels) * uncertainty * (target - probability)
         if self._unknown is not None:
             window = self._unknown.window
             _remove_specks(result[window], self._probability[window], MIN_REGION * result.size)
