@@ -97,11 +97,12 @@ def measure_speed(results: ResultFile, qualities: list[str], name: str, video: P
     out = video.with_name("out.mp4")
     transcode = ["ffmpeg", "-v", "error", "-y", "-i", str(video), "-an", "-c:v", "libx264", "-preset", "superfast"]
     pairs: dict[str, list[tuple[CommandRun, CommandRun]]] = {quality: [] for quality in missing}
-    for round_ in range(rounds + 1):  # the first round fills caches and does not count
+    for quality in missing:  # fill the caches
+        measure_command(segment(video, out, {"quality": quality, "end": 2}))
+    for round_ in range(1, rounds + 1):
         for quality in missing:
             pair = measure_command(segment(video, out, {"quality": quality})), measure_command([*transcode, str(out)])
-            if round_:
-                pairs[quality].append(pair)
+            pairs[quality].append(pair)
         print(f"{name}: round {round_}, load {os.getloadavg()[0]:.2f}", file=sys.stderr)
     for quality, runs in pairs.items():
         values = (
