@@ -66,7 +66,7 @@ BAD = {
     "max_step": {"0": "must be 1 or more; the default is 4"},
     "key_interval": {"0": "must be 1 or more", "1.5": "must be a whole number"},
     "precision": {"half": "must be int8 or float"},
-    "passes": {"0": "must be 1 or 2", "3": "must be 1 or 2", "two": "must be a whole number"},
+    "passes": {"0": "must be 1, 2 or 3", "4": "must be 1, 2 or 3", "two": "must be a whole number"},
     "views": {"3": "must be 1, 2 or 4", "two": "must be a whole number"},
     "smoothing": {
         "-0.5": "must be 0 to 10",

@@ -19,6 +19,7 @@ from browsing import (
     errors,
     go_to_frame,
     is_shown,
+    open_video,
     set_control,
     until,
     until_pixel,
@@ -97,12 +98,7 @@ def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
 def test_a_shot_is_redrawn_with_progress(browser: Any, tmp_path: Path) -> None:
     state = "document.getElementById('correction-state').textContent"
     with Server(tmp_path / "jobs") as server:
-        browser.get(server.address)
-        until(browser, "document.querySelector('[name=quality]')")
-        browser.find_element("id", "file").send_keys(str(encode_images(tmp_path / "two.mp4", two_squares(16))))
-        until(browser, is_shown("range"))
-        browser.find_element("id", "begin").click()
-        until(browser, is_shown("player"))
+        open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
         browser.find_element("id", "redraw").click()
         until(browser, f"{state}.startsWith('Redrawing: ')")
         until(browser, f"{state} === '1 correction'")

@@ -34,7 +34,7 @@ class Correction:
         object_id: ID of the object to correct; None for the nearest.
         holds: Whether the correction holds through the shot. Those of versions up to 0.2 fade within a dozen frames.
         redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is far more
-            accurate, and takes about half a second per frame on two cores.
+            accurate, and takes about a minute per 100 frames on two cores.
     """
 
     frame: int
