@@ -73,11 +73,11 @@ class CloseUp:
             return None
         return best._replace(logits=self._paste(best.logits))
 
-    def correct(self, references: Sequence[Memory], found: Logits, clicks: Sequence[PromptPoint]) -> Logits:
+    def correct(self, references: Sequence[Memory], prediction: Logits, clicks: Sequence[PromptPoint]) -> Logits:
         """Return the logits of `find` after clicks; they stay if no click contradicts them."""
-        small, points = self._crop(found), self._locate(clicks)
+        small, points = self._crop(prediction), self._locate(clicks)
         if all((small[int(y * MASK_SIDE), int(x * MASK_SIDE)] > 0) == bool(kind) for x, y, kind in points):
-            return found
+            return prediction
         features = self._sam.attend(self._features, references)
         return self._paste(self._sam.decode(features, points, small)[0].logits)
 

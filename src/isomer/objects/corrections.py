@@ -47,7 +47,7 @@ class Correction:
     redraw: bool = False
 
     @property
-    def has_marks(self) -> bool:
+    def changes_frame(self) -> bool:
         """Whether it has points, a box or a mask."""
         return bool(self.add or self.remove or self.box or self.mask)
 
@@ -106,8 +106,8 @@ def apply_corrections(
     ends = {count for count, correction in enumerate(corrections, start=1) if correction.redraw and count > done}
     for start, end in pairwise(sorted({done, *ends, len(corrections)})):
         known_ids = {obj.id for obj in objects.objects}
-        marked = [(positions[c.frame], c) for c in corrections[start:end] if c.frame in positions and c.has_marks]
-        for holds, run in groupby(marked, lambda item: item[1].holds):
+        located = [(positions[c.frame], c) for c in corrections[start:end] if c.frame in positions and c.changes_frame]
+        for holds, run in groupby(located, lambda item: item[1].holds):
             group, labels = list(run), EditedMaps(objects.labels)
             apply, reach = (apply_shot_corrections, REACH) if holds else (apply_fading_corrections, FADING_REACH)
             frames = read_frames(find_affected_frames((position for position, _ in group), len(times), reach))

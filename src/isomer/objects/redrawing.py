@@ -31,19 +31,19 @@ class Redrawer:
     def __call__(self, position: int, image: NDArray[np.uint8], rough: Mask) -> Logits:
         """Return the logits of the object in the next frame; `rough` says where to look first, and may be empty."""
         memories, around = nearest_memories(self._references, position), self._expect(rough)
-        view = CloseUp(image, around)
-        found = view.find(memories, self._memory)
-        if not found and around.any():  # search the whole frame
-            view = CloseUp(image, np.zeros_like(around))
-            found = view.find(memories, self._memory)
-        elif found and view.cuts_off(found.logits > 0):
-            view = CloseUp(image, around | (found.logits > 0))
-            found = view.find(memories, self._memory)
-        if not found or self._is_occluder(found.logits > 0, rough):
+        close_up = CloseUp(image, around)
+        proposal = close_up.find(memories, self._memory)
+        if not proposal and around.any():  # search the whole frame
+            close_up = CloseUp(image, np.zeros_like(around))
+            proposal = close_up.find(memories, self._memory)
+        elif proposal and close_up.cuts_off(proposal.logits > 0):
+            close_up = CloseUp(image, around | (proposal.logits > 0))
+            proposal = close_up.find(memories, self._memory)
+        if not proposal or self._is_occluder(proposal.logits > 0, rough):
             self._mask = self._memory = None
             return np.full(rough.shape, BACKGROUND, np.float32)
-        self._mask, self._memory = found.logits > 0, view.memorize(found)
-        return found.logits
+        self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
+        return proposal.logits
 
     def skip(self, position: int, mask: Mask) -> None:
         """Go on from a frame whose mask is known."""

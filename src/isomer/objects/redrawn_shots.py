@@ -22,7 +22,7 @@ from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.change_model import to_logits
 from isomer.objects.click_regions import find_cells
 from isomer.objects.close_up import CloseUp, Mask, iou
-from isomer.objects.marks import Marks
+from isomer.objects.corrected_frame import CorrectedFrame
 from isomer.objects.mask_corrector import Probability
 from isomer.objects.redrawing import Redrawer, replace_object
 from isomer.objects.references import Reference, nearest_memories, select_references
@@ -114,7 +114,7 @@ class ShotRedrawer:
     def _restrict(self, correction: Correction, position: int, is_added: bool) -> Correction | None:
         """Return the part of a correction that is about the objects, if there is one."""
         if correction.object_id is not None:
-            return correction if correction.has_marks and correction.object_id in self._ids else None
+            return correction if correction.changes_frame and correction.object_id in self._ids else None
         labels = self._labels[position]
         cells = zip(correction.add, find_cells(correction.add, labels.shape), strict=True)
         own = replace(correction, add=tuple(point for point, cell in cells if labels[cell] in self._ids))
@@ -125,7 +125,7 @@ class ShotRedrawer:
             own = replace(own, box=None, mask=None)
         if is_added and not np.isin(labels, self._ids).any():
             return None  # the object may be there all the same
-        return own if own.has_marks else None
+        return own if own.changes_frame else None
 
     def _create_references(
         self, corrections: Mapping[int, Sequence[Correction]], is_added: bool
@@ -134,35 +134,37 @@ class ShotRedrawer:
         frames = ((frame.image, self._read_map(position)) for position, frame in self._read(self._shot))
         selected = {}
         if not is_added:
-            selected = {self._shot[n]: found for n, found in select_references(frames, len(self._shot)).items()}
+            selected = {self._shot[n]: reference for n, reference in select_references(frames, len(self._shot)).items()}
         own: dict[int, Reference] = {}
         corrected = {}
         for position, frame in self._read(corrections):
-            marks = self._read_marks(position, corrections[position])
-            view, memories = CloseUp(frame.image, marks.area), nearest_memories(selected | own, position)
-            found = view.find(memories) if memories else None
-            corrected[position] = logits = marks.draw(frame.image, view, memories, found.logits if found else None)
+            corrected_frame = self._combine(position, corrections[position])
+            close_up, memories = CloseUp(frame.image, corrected_frame.area), nearest_memories(selected | own, position)
+            proposal = close_up.find(memories) if memories else None
+            corrected[position] = logits = corrected_frame.draw(
+                frame.image, close_up, memories, proposal.logits if proposal else None
+            )
             if (logits > 0).any():
                 own[position] = Reference.create(CloseUp(frame.image, logits > 0), logits)
-                if not found or iou(found.logits > 0, logits > 0) < _SAME_OBJECT:
+                if not proposal or iou(proposal.logits > 0, logits > 0) < _SAME_OBJECT:
                     selected = {}
         return selected | own, corrected
 
-    def _read_marks(self, position: int, corrections: Sequence[Correction]) -> Marks:
-        """Return what the corrections of a frame say together."""
+    def _combine(self, position: int, corrections: Sequence[Correction]) -> CorrectedFrame:
+        """Combine the corrections of a frame."""
         probability = self._read_map(position)
-        marks = Marks(to_logits(probability))
+        corrected_frame = CorrectedFrame(to_logits(probability))
         for correction in corrections:
             if correction.mask is not None:  # the map has it only coarsely
                 area = resize_map(decode_rle(**correction.mask).astype(np.float32), *self._shape)
                 labels = resize_labels(self._labels[position], self._shape)
                 is_other = ~np.isin(labels, (0, most_frequent_id(labels[area > 0.5])))
-                marks = Marks(to_logits(np.maximum(area, is_other * probability)), is_painted=True)
+                corrected_frame = CorrectedFrame(to_logits(np.maximum(area, is_other * probability)), is_painted=True)
             elif correction.box is not None:
-                marks = Marks(to_logits(probability), box=correction.box)
-            marks.clicks += [(x, y, PointKind.INSIDE) for x, y in correction.add]
-            marks.clicks += [(x, y, PointKind.OUTSIDE) for x, y in correction.remove]
-        return marks
+                corrected_frame = CorrectedFrame(to_logits(probability), box=correction.box)
+            corrected_frame.clicks += [(x, y, PointKind.INSIDE) for x, y in correction.add]
+            corrected_frame.clicks += [(x, y, PointKind.OUTSIDE) for x, y in correction.remove]
+        return corrected_frame
 
     def _draw(
         self, keys: Sequence[int], redraw: Redrawer, corrected: Mapping[int, Logits]

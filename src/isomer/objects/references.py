@@ -38,12 +38,14 @@ def select_references(frames: Iterator[tuple[NDArray[np.uint8], Probability]], c
     object is, nor one with a passer-by.
     """
     candidates = dict(_find_candidates(frames, count))
-    references = {n: Reference.create(view, view.outline(rough)) for n, (view, rough) in candidates.items()}
+    references = {n: Reference.create(close_up, close_up.outline(rough)) for n, (close_up, rough) in candidates.items()}
 
     def agreement(position: int) -> float:
         memories = [references[position].memory]
-        results = ((view.find(memories), rough) for n, (view, rough) in candidates.items() if n != position)
-        return float(np.median([iou(found.logits > 0, rough > 0) if found else 0 for found, rough in results] or [0]))
+        results = ((close_up.find(memories), rough) for n, (close_up, rough) in candidates.items() if n != position)
+        return float(
+            np.median([iou(proposal.logits > 0, rough > 0) if proposal else 0 for proposal, rough in results] or [0])
+        )
 
     scores = {position: agreement(position) for position in candidates}
     needed = max(_MIN_AGREEMENT, _TOLERANCE * max(scores.values(), default=0))

@@ -169,7 +169,7 @@ def add_corrections(path: str | Path, corrections: Sequence[Correction] = (), *,
 
 def _check_object_id(object_id: int, project: Project) -> None:
     """Raise an error unless an object has the ID or it is the next free one, that of a new object."""
-    corrected = [correction.object_id for correction in project.corrections if correction.has_marks]
+    corrected = [correction.object_id for correction in project.corrections if correction.changes_frame]
     ids = {obj.id for obj in project.objects} | {known for known in corrected if known is not None}
     last = max(ids, default=0)
     next_free = last + 1 + corrected.count(None)  # a correction without an ID may have added an object

@@ -1,4 +1,4 @@
-"""What a user has marked in one frame, and the object that SAM 2 makes of it."""
+"""The corrections of one frame, and the mask that SAM 2 draws from them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _LARGE = 0.15  # fraction of an object from which on a removed part is more than
 
 
 @dataclass
-class Marks:
+class CorrectedFrame:
     """The last painted mask or box of a frame, and the clicks since."""
 
     rough: Logits  # the mask that the user has seen after them
@@ -33,37 +33,41 @@ class Marks:
         shown = draw_box(self.box, self.rough.shape) if self.box else self.rough > 0
         return shown | self._draw_discs(self.clicks)
 
-    def draw(self, image: NDArray[np.uint8], view: CloseUp, memories: Sequence[Memory], found: Logits | None) -> Logits:
-        """Return the logits of the marked object; `found` are those that the memories of other frames give."""
+    def draw(
+        self, image: NDArray[np.uint8], close_up: CloseUp, memories: Sequence[Memory], prediction: Logits | None
+    ) -> Logits:
+        """Return the logits of the object; `prediction` has those from the memories alone."""
         if self.box:
             inside = draw_box(self.box, self.rough.shape)
-            logits = np.where(inside, view.select([*box_points(*self.box), *self.clicks]), np.float32(BACKGROUND))
+            logits = np.where(inside, close_up.select([*box_points(*self.box), *self.clicks]), np.float32(BACKGROUND))
         elif (self.is_painted and not self.clicks) or not (self.rough > 0).any():
             logits = self.rough
         elif self.is_painted:
-            logits = view.outline(self.rough, self.clicks)
-        elif found is not None:
-            logits = self._correct(image, view, memories, found)
+            logits = close_up.outline(self.rough, self.clicks)
+        elif prediction is not None:
+            logits = self._correct(image, close_up, memories, prediction)
         elif self._of_kind(PointKind.INSIDE):
             logits = self._select(image, self.clicks)
         else:
-            logits = view.outline(self.rough, self.clicks)
+            logits = close_up.outline(self.rough, self.clicks)
         for click in self.clicks:
             value = -BACKGROUND if click[2] == PointKind.INSIDE else BACKGROUND
             logits = np.where(self._draw_discs([click]), np.float32(value), logits)
         return logits
 
-    def _correct(self, image: NDArray[np.uint8], view: CloseUp, memories: Sequence[Memory], found: Logits) -> Logits:
+    def _correct(
+        self, image: NDArray[np.uint8], close_up: CloseUp, memories: Sequence[Memory], prediction: Logits
+    ) -> Logits:
         """Apply clicks to the object of other frames. SAM 2 mends its details, but resists making another one of it."""
-        mask, outside = found > 0, self._of_kind(PointKind.OUTSIDE)
+        mask, outside = prediction > 0, self._of_kind(PointKind.OUTSIDE)
         connected = mask | touched_regions(self.rough > 0, mask)
         apart = [click for click in self._of_kind(PointKind.INSIDE) if not connected[self._draw_discs([click])].any()]
         near = [click for click in self.clicks if click not in apart]
         removed = touched_regions(mask & (self.rough < 0), self._draw_discs(outside))
         if removed.sum() > _LARGE * mask.sum():
-            logits = np.where(removed, np.float32(BACKGROUND), view.outline(self.rough, near))
+            logits = np.where(removed, np.float32(BACKGROUND), close_up.outline(self.rough, near))
         else:
-            logits = view.correct(memories, found, near)
+            logits = close_up.correct(memories, prediction, near)
         for click in apart:
             logits = np.maximum(logits, self._select(image, [click, *outside]))
         return logits
