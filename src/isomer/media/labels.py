@@ -12,11 +12,13 @@ LabelMap = NDArray[np.uint8]
 
 def object_ids(labels: LabelMap) -> list[int]:
     """Return the IDs of the objects in a label map, in ascending order."""
-    return [int(object_id) for object_id in np.flatnonzero(np.bincount(labels.ravel())) if object_id]
+    return [int(object_id) for object_id in np.flatnonzero(np.bincount(labels[labels > 0]))]
 
 
 def extend_labels(labels: LabelMap) -> LabelMap:
     """Return a label map in which every pixel has the ID of the nearest object; unchanged if there is no object."""
+    if np.count_nonzero(labels) == np.count_nonzero(labels == labels.max()):  # one object, as in most frames
+        return np.full_like(labels, labels.max())
     _, nearest = cv2.distanceTransformWithLabels(
         (labels == 0).astype(np.uint8), cv2.DIST_L2, 5, labelType=cv2.DIST_LABEL_PIXEL
     )

@@ -116,14 +116,12 @@ def find_regions(
     """
     labels = np.zeros(mask.shape, np.uint8) if labels is None else extend_labels(labels)
     regions, count = np.zeros(mask.shape, np.int32), 1
-    for object_id in np.unique(labels[mask]):
+    for object_id in np.flatnonzero(np.bincount(labels[mask])):
         is_object = mask & (labels == object_id)
         number, parts = cv2.connectedComponents(is_object.view(np.uint8), connectivity=8)
-        regions = np.where(is_object, parts + (count - 1), regions)
+        regions[is_object] = parts[is_object] + (count - 1)
         count += number - 1
-    areas = np.bincount(regions.ravel(), minlength=count)
-    areas[0] = 0
-    return np.asarray(regions, np.int32), areas
+    return regions, np.bincount(regions[mask], minlength=count)
 
 
 def _remove(probability: Probability, region: NDArray[np.bool_], threshold: float) -> Probability:

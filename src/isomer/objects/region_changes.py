@@ -70,6 +70,8 @@ def remove_remainders(
     is_removed = remaining < _MAX_REMAINDER * areas
     if is_corrected:
         is_removed &= remaining < _MAX_SPECK * areas.max()
+    if not is_removed.any():
+        return after
     return np.where(_select(regions, is_removed), _MAX_REMAINDER * after, after).astype(np.float32)
 
 
