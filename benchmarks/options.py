@@ -30,6 +30,8 @@ ROWS: dict[str, dict[str, Any]] = {
     "default": {},
     "quality fast": {"quality": "fast"},
     "quality best": {"quality": "best"},
+    "detail 0": {"detail": 0},
+    "detail 320": {"detail": 320},
     "key interval 1": {"key_interval": 1},
     "key interval 2": {"key_interval": 2},
     "key interval 4": {"key_interval": 4},

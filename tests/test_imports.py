@@ -3,7 +3,7 @@
     media, model ──▶ runtime ──▶ flow ──▶ objects ──▶ results ──▶ segment ──▶ batch, serve, benchmark, doctor ──▶ cli
                                   │
                                   └──▶ datasets ──▶ synthetic ──▶ training ──▶ cli
-      metrics ──▶ training, evaluate
+      metrics ──▶ training, evaluate        segment ──▶ training
 
 A folder can import all folders to its left. In addition, `evaluate` uses `datasets`; `serve`, `doctor` and `benchmark`
 use scenes of `synthetic`, and `serve` the version in `isomer`. All folders can import the modules beside the folders.
@@ -36,7 +36,7 @@ DIRECT_IMPORTS = {
     "results": {"objects"},
     "segment": {"results", "datasets"},
     "metrics": {"media"},
-    "training": {"synthetic", "metrics"},
+    "training": {"synthetic", "metrics", "segment"},
     "evaluate": {"metrics", "datasets"},
     "batch": {"segment"},
     "serve": {"segment", "synthetic", "isomer"},

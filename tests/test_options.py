@@ -67,6 +67,7 @@ BAD = {
     "key_interval": {"0": "must be 1 or more", "1.5": "must be a whole number"},
     "precision": {"half": "must be int8 or float"},
     "passes": {"0": "must be 1, 2 or 3", "4": "must be 1, 2 or 3", "two": "must be a whole number"},
+    "detail": {"-1": "must be 0 to 1024 pixels", "yes": "must be a whole number"},
     "views": {"3": "must be 1, 2 or 4", "two": "must be a whole number"},
     "smoothing": {
         "-0.5": "must be 0 to 10",
@@ -216,7 +217,7 @@ def test_presets_set_only_options_without_a_value(quality: str) -> None:
     others = QualityPreset(model="mine.onnx", size=96, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
     for name, value in vars(others).items():
         options = VideoOptions(quality=quality, **{name: value})
-        settled = vars(QUALITY_PRESETS[quality]) | {name: value}
+        settled = vars(QUALITY_PRESETS[quality]) | {name: value} | ({"detail": 0} if name == "model" else {})
         assert vars(options.preset_values) == settled
         assert {known: options.as_dict(VideoOptions)[known] for known in settled} == settled
 

@@ -74,12 +74,13 @@ class QualityPreset:
     smoothing: float = 1.0
     passes: int = 1
     precision: str = "int8"
+    detail: int = 224
 
 
 QUALITY_PRESETS = {
-    "fast": QualityPreset(size=256),
+    "fast": QualityPreset(size=256, detail=192),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=2, passes=3),
+    "best": QualityPreset(size=512, key_interval=2, passes=3, detail=0),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
@@ -195,12 +196,24 @@ class SegmenterOptions(OptionGroup):
     )
     batch: int = option(1, "frames per network call; more helps on a GPU only", minimum=1)
     ahead: int = option(2, "frames that each stage prepares in advance; 0 saves memory", minimum=0)
+    detail: int | None = option(
+        None,
+        "find limbs and outlines on close-ups of N x N pixels; 0 is faster",
+        kind=int,
+        minimum=0,
+        maximum=1024,
+        unit=" pixels",
+        default_text=f"{_preset_text('detail')}; other models: 0",
+    )
 
     @property
     def preset_values(self) -> QualityPreset:
         """Values of the preset options: those given, and the quality preset's for the rest."""
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
-        return replace(QUALITY_PRESETS[self.quality], **given)
+        values = replace(QUALITY_PRESETS[self.quality], **given)
+        # Who compares or trains networks needs their own maps, and those of SAM 2 have their detail.
+        is_final = values.model != QualityPreset.model or values.passes == 3
+        return replace(values, detail=0) if is_final and self.detail is None else values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
         """Return the values of the options that another group has too, by name, with the preset's values."""

@@ -57,6 +57,8 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
+    if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
+        earlier["detail"] = 0
     if options.quality == "best":
         unset = {name: value for name, value in _EARLIER_BEST.items() if getattr(options, name) is None}
         if unset.items() <= settings.items():

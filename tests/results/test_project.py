@@ -218,10 +218,11 @@ def test_masks_and_numbers_have_the_projects_threshold_unless_another_is_given(p
         return [float((read(path) > 0).mean()) for read, path in zip((read_gray, read_palette), pictures, strict=True)]
 
     loose, strict = ((levels >= threshold * 255).mean() for threshold in (0.1, 0.9))
-    assert loose > 1.03 * strict
-    assert shares(0.1) == pytest.approx([loose] * 2, rel=0.015)
-    assert shares(0.9) == pytest.approx([strict] * 2, rel=0.015)
-    assert shares(0.1, threshold=0.9) == pytest.approx([strict] * 2, rel=0.015)
+    assert loose > strict
+    tolerance = (loose - strict) / 3
+    assert shares(0.1) == pytest.approx([loose] * 2, abs=tolerance)
+    assert shares(0.9) == pytest.approx([strict] * 2, abs=tolerance)
+    assert shares(0.1, threshold=0.9) == pytest.approx([strict] * 2, abs=tolerance)
 
 
 def middle(truth: NDArray[np.uint8], number: int) -> tuple[float, float]:

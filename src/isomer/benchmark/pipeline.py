@@ -34,7 +34,9 @@ from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
+from isomer.segment.detail import DetailRefiner
 from isomer.segment.edges.stream import refine_edges
+from isomer.segment.key_frames import Prediction
 from isomer.segment.segmenter import Segmenter
 from isomer.segment.smoothing import smooth
 from isomer.segment.video import segment_video
@@ -45,7 +47,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 _KEY_FRAME_STAGES = ("flow", "flow colours", "resize", "network", "smoothing")
-STAGES = ("decode", *_KEY_FRAME_STAGES, "interpolation", "upsample", "edges", "overlay and encode")
+STAGES = ("decode", *_KEY_FRAME_STAGES, "interpolation", "detail", "upsample", "edges", "overlay and encode")
 """Stages of the pipeline, in order. They overlap, so the pipeline takes less than their sum.
 
 Five stages process key frames only, interpolation the other frames. Smoothing and interpolation include their flow.
@@ -192,6 +194,8 @@ class _Run:
         images = configuration.batch * values.views
         blank = np.zeros((images, self._size[1], self._size[0], 3), np.uint8)
         self._parts = part_timer(self._backend, blank.shape)
+        self._add_detail = DetailRefiner(values.detail, values.precision, configuration.backend)
+        self._add_detail.warm_up()
         for _ in range(3):
             self._backend(blank, blank)
             self._parts(blank, blank)
@@ -213,7 +217,8 @@ class _Run:
         self._time(
             "interpolation", lambda: list(interpolate(maps[0], maps[0], [matcher.between(source, 0.5, *gray_images)]))
         )
-        probability = self._time("upsample", partial(resize_map, maps[0], *source.image.shape[:2]))
+        prediction = self._time("detail", partial(self._add_detail, Prediction(source, maps[0], None)))
+        probability = self._time("upsample", partial(resize_map, prediction.probability, *source.image.shape[:2]))
         segmented_frames = [
             (SegmentedFrame.from_frame(frame, probability), flow)
             for frame, flow in ((source, None), (target, flows[0]))

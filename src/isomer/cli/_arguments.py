@@ -30,7 +30,10 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),
         *("background", "fit", "premultiplied"),
     ),
-    "Speed and quality": ("quality", "model", "size", "key_interval", "views", "passes", "smoothing", "device"),
+    "Speed and quality": (
+        *("quality", "model", "size", "detail", "key_interval"),
+        *("views", "passes", "smoothing", "device"),
+    ),
     "Advanced": ("backend", "precision", "flow", "max_step", "batch", "ahead", "max_pixels"),
 }
 """Options of a video by the title of their group in the help, in the order of the help."""

@@ -6,6 +6,7 @@ OpenVINO and ONNX Runtime.
 
 from __future__ import annotations
 
+import platform
 from importlib import resources
 from pathlib import Path
 
@@ -36,7 +37,9 @@ def find_graph(model: str | Path) -> Path | None:
     return file if file.is_file() else None
 
 
-def find_int8_graph(name: str) -> Path | None:
-    """Return the OpenVINO file in 8-bit integers of a model given by its name, if it has one."""
-    file = BUNDLED_WEIGHTS / f"{name}_int8.xml"
-    return file if not is_path(name) and file.is_file() else None
+def find_int8_graph(model: object) -> Path | None:
+    """Return the OpenVINO file in 8-bit integers of a model given by its name, if this processor runs one faster."""
+    if not isinstance(model, str) or is_path(model) or platform.machine() not in ("x86_64", "AMD64"):
+        return None
+    file = BUNDLED_WEIGHTS / f"{model}_int8.xml"
+    return file if file.is_file() else None

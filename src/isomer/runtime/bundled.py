@@ -13,7 +13,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import require
-from isomer.model.weights import BUNDLED_WEIGHTS
+from isomer.model.weights import BUNDLED_WEIGHTS, find_int8_graph
+from isomer.runtime.cache import get_network_folder
 
 Runtime = Literal["openvino", "onnx"]
 
@@ -22,7 +23,13 @@ NetworkFunction = Callable[[dict[str, NDArray[Any]]], list[NDArray[np.float32]]]
 
 
 def load_network(
-    name: str, what: str, runtime: Runtime | None = None, threads: int | None = None, *, is_static: bool = True
+    name: str,
+    what: str,
+    runtime: Runtime | None = None,
+    threads: int | None = None,
+    *,
+    is_static: bool = True,
+    precision: str = "float",
 ) -> NetworkFunction:
     """Load a network from `weights/`.
 
@@ -32,6 +39,7 @@ def load_network(
         runtime: By default OpenVINO, or ONNX Runtime if that is missing.
         threads: Number of threads; by default one per core.
         is_static: Whether to compile it for each shape of the inputs: a quarter faster, if these rarely change.
+        precision: As for `isomer.runtime.create_backend`.
     """
     if runtime is None:
         runtime = "onnx" if find_spec("onnxruntime") and not find_spec("openvino") else "openvino"
@@ -40,24 +48,26 @@ def load_network(
         require(what, runtime, "onnxruntime")
         return _load_in_onnxruntime(path, threads)
     require(what, runtime, "openvino")
-    return _load_in_openvino(path, threads, is_static)
+    return _load_in_openvino((precision == "int8" and find_int8_graph(name)) or path, threads, is_static)
 
 
 def _load_in_openvino(path: Path, threads: int | None, is_static: bool) -> NetworkFunction:
-    from isomer.runtime.openvino_core import core, fold_constants, ov
+    from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
 
     settings: dict[str, object] = {"INFERENCE_PRECISION_HINT": "f32"}  # with bfloat16 the flow differs by 0.1 pixels
     if threads:
         # With pinning, all processes of a pool would use the first core.
         settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
     lock = Lock()  # a request runs one inference at a time
+    is_int8 = path.suffix == ".xml"
+    cache_folder = get_network_folder(path, ("openvino",)) if is_int8 else None  # the others compile quickly
 
     @lru_cache(maxsize=4)
     def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
-        network = fold_constants(core().read_model(path))
+        network = core().read_model(path) if is_int8 else fold_constants(core().read_model(path))
         if shapes:
             network.reshape({name: ov.PartialShape(list(shape)) for name, shape in shapes.items()})
-        return core().compile_model(network, "CPU", settings).create_infer_request()
+        return compile_model(network, settings, cache_folder).create_infer_request()
 
     def run(inputs: dict[str, NDArray[Any]]) -> list[NDArray[np.float32]]:
         with lock:

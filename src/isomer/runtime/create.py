@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import platform
 import sys
 from ctypes.util import find_library
 from importlib.util import find_spec
@@ -63,7 +62,7 @@ def _load(model: str | Path | Isomer, name: str, device: str, workers: int, prec
         require(f"backend {name}", "openvino", "openvino")
         from isomer.runtime.openvino import OpenVINOBackend
 
-        return OpenVINOBackend((precision == "int8" and _find_int8_graph(model)) or model, workers)
+        return OpenVINOBackend((precision == "int8" and find_int8_graph(model)) or model, workers)
     require(f"backend {name}", "onnx", "onnxruntime")
     from isomer.runtime.onnx import OnnxBackend
 
@@ -80,12 +79,6 @@ def _fastest(model: str | Path | Isomer, device: str) -> str:
     if find_spec("openvino"):
         return "openvino"
     return "onnx" if find_spec("onnxruntime") else "torch"
-
-
-def _find_int8_graph(model: str | Path | Isomer) -> Path | None:
-    """Return the file of a model in 8-bit integers, if it has one and the processor runs it faster."""
-    is_x86 = platform.machine() in ("x86_64", "AMD64")
-    return find_int8_graph(model) if is_x86 and isinstance(model, str) else None
 
 
 def _is_openvino_file(model: object) -> bool:

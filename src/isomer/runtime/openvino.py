@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Callable
 from functools import lru_cache, partial
 from pathlib import Path
@@ -15,7 +14,7 @@ from isomer.errors import InputError
 from isomer.model.weights import find_checkpoint, find_graph
 from isomer.runtime.backend import Backend
 from isomer.runtime.cache import get_network_folder, load_or_create
-from isomer.runtime.openvino_core import core, fold_constants, ov
+from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -23,8 +22,6 @@ if TYPE_CHECKING:
 _CPU_FLAGS = Path("/proc/cpuinfo")
 _MAX_WORKERS = 4  # each needs the memory of a forward pass
 _STRIDE = (["isomer", "stride"], ["framework", "stride"])  # from `to_openvino`, and from the metadata of ONNX files
-
-_log = logging.getLogger(__name__)
 
 
 class OpenVINOBackend(Backend):
@@ -72,12 +69,7 @@ def _compile(
     model = network.clone()
     model.reshape({port: ov.PartialShape(list(shape)) for port in model.inputs})
     settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()} | options
-    if cache_folder:
-        try:  # a cached shape takes less than half the time
-            return core().compile_model(model, "CPU", settings | {"CACHE_DIR": str(cache_folder)})
-        except RuntimeError:
-            _log.info("%s: unreadable or full; the network is compiled without it", cache_folder)
-    return core().compile_model(model, "CPU", settings)
+    return compile_model(model, settings, cache_folder)
 
 
 def _load(model: str | Path | Isomer) -> tuple[ov.Model, Path | None]:

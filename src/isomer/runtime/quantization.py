@@ -9,7 +9,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from contextlib import redirect_stdout
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -68,7 +68,8 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
     with tempfile.TemporaryDirectory() as folder:
         temporary = Path(folder) / path.name
         float_nodes = [*_FLOAT, *_FLOAT_OF_ENCODER.get(network.config.encoder, [])]
-        quantized = _quantize(to_openvino(create_graph(network)), samples, float_nodes)
+        inputs = [dict(zip(INPUTS, sample, strict=True)) for sample in samples]
+        quantized = quantize(to_openvino(create_graph(network)), inputs, float_nodes)
         ov.save_model(quantized, temporary, compress_to_fp16=False)
         backends = create_backend(network, "torch", "cpu"), create_backend(temporary, "openvino")
         agreement = _compare(*backends, test_samples)
@@ -76,7 +77,8 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
     return agreement
 
 
-def _quantize(model: ov.Model, samples: Sequence[Sample], float_nodes: list[str]) -> ov.Model:
+def quantize(model: ov.Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str]) -> ov.Model:
+    """Return a model in 8-bit integers, but for the nodes whose names match; samples are its inputs by name."""
     os.environ.setdefault("NNCF_CI", "1")  # otherwise it sends usage data to its developers
     import nncf
 
@@ -84,7 +86,7 @@ def _quantize(model: ov.Model, samples: Sequence[Sample], float_nodes: list[str]
     with redirect_stdout(sys.stderr):  # it prints its progress
         return nncf.quantize(
             model,
-            nncf.Dataset(samples, lambda sample: dict(zip(INPUTS, sample, strict=True))),
+            nncf.Dataset(samples),
             subset_size=len(samples),
             preset=nncf.QuantizationPreset.MIXED,
             # Weights of seven bits: processors without VNNI add pairs of products in 16 bits, which could overflow.

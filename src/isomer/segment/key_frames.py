@@ -39,7 +39,7 @@ class Prediction(NamedTuple):
 
     Attributes:
         frame: The frame.
-        probability: Probability map, float32 [h, w] in [0, 1], at the network's size or smaller.
+        probability: Probability map, float32 [h, w] in [0, 1], of any size.
         flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
     """
 

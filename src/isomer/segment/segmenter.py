@@ -23,6 +23,7 @@ from isomer.runtime import create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
+from isomer.segment.detail import DetailRefiner
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.first_pass import FirstPass
 from isomer.segment.fork_guard import check_process
@@ -70,6 +71,7 @@ class Segmenter:
         views: int | None = SegmenterOptions.views,
         smoothing: float | None = SegmenterOptions.smoothing,
         passes: int | None = SegmenterOptions.passes,
+        detail: int | None = SegmenterOptions.detail,
         precision: str | None = SegmenterOptions.precision,
         edges: str = SegmenterOptions.edges,
         crop: str | Sequence[int] | None = SegmenterOptions.crop,
@@ -86,6 +88,7 @@ class Segmenter:
         )
         self._runner = BatchRunner(self._backend, batch, preset.views)
         self._compute_appearance = load_appearance_network() if preset.passes > 1 else None
+        self._add_detail = DetailRefiner(preset.detail, preset.precision, backend)
         self._preset = preset
         self._edges = edges
         self._window = None if crop is None else parse_crop(str(crop))
@@ -111,7 +114,7 @@ class Segmenter:
         return self._segment(self._open_passes(frames), object_threshold)
 
     def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
-        """Yield the probability maps of a video at the network's size.
+        """Yield the probability maps of a video before they are resized to the frames.
 
         Args:
             frames: Frames as for a call of the segmenter.
@@ -136,6 +139,7 @@ class Segmenter:
         if self._window is not None:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
+        self._add_detail.warm_up()
 
     def _open_passes(self, frames: Frames) -> list[Iterator[Frame]]:
         """Return the frames of each pass."""
@@ -186,8 +190,10 @@ class Segmenter:
                 maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
                 if third_pass:
                     maps = third_pass.redraw(maps, main_only)
-            interpolated = interpolate_frames(maps)
-            predictions = stages.prefetch(keep_main_object(interpolated) if main_only else interpolated)
+            predictions = interpolate_frames(maps)
+            if main_only:
+                predictions = keep_main_object(predictions)
+            predictions = stages.prefetch(map(self._add_detail, predictions))
             if self._window is None:
                 yield from predictions
             else:

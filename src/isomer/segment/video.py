@@ -55,6 +55,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     views: int | None = VideoOptions.views,
     smoothing: float | None = VideoOptions.smoothing,
     passes: int | None = VideoOptions.passes,
+    detail: int | None = VideoOptions.detail,
     precision: str | None = VideoOptions.precision,
     edges: str = VideoOptions.edges,
     crop: str | Sequence[int] | None = VideoOptions.crop,

@@ -9,7 +9,6 @@ so the steps are cheap: half a second on one core.
 
 from __future__ import annotations
 
-import argparse
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -24,7 +23,6 @@ from numpy.typing import NDArray
 from safetensors.torch import load_file, save_file
 from torch import Tensor
 
-from isomer.datasets.layouts import find_sequences
 from isomer.datasets.masks import UNKNOWN
 from isomer.datasets.sequences import VideoSequence
 from isomer.flow import DISFlow, Flow, flow_to_image
@@ -32,6 +30,7 @@ from isomer.media.images.files import read_image
 from isomer.model.appearance_network import DINOv2Small, ObjectHead, convert_published, scale_details
 from isomer.runtime.appearance_inputs import create_inputs
 from isomer.synthetic.cutout_images import CutoutFolder
+from isomer.training.arguments import create_parser, list_videos
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
 
@@ -156,20 +155,15 @@ def train(samples: Sequence[Sample], steps: int) -> ObjectHead:
 
 def main() -> None:
     """Compute the features, train the head and write it."""
-    parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
+    parser = create_parser(__doc__, steps=3000)
     parser.add_argument("encoder", type=Path, help="published weights of DINOv2")
     parser.add_argument("head", type=Path, help="output file")
-    parser.add_argument("--videos", type=Path, nargs="+", default=[], help="datasets of videos with masks")
-    parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
-    parser.add_argument("--images", type=Path, nargs="*", default=[], help="folders with images and masks")
     parser.add_argument("--count", type=int, default=700, help="number of images from each of these")
-    parser.add_argument("--steps", type=int, default=3000, help="number of steps")
     arguments = parser.parse_args()
     encoder = DINOv2Small().eval()
     encoder.load_state_dict(convert_published(load_file(arguments.encoder)))
-    videos = [video for folder in arguments.videos for video in find_sequences(folder)]
     samples = chain(
-        *(create_video_samples(encoder, video) for video in videos if video.name not in arguments.exclude),
+        *(create_video_samples(encoder, video) for video in list_videos(arguments)),
         *(create_image_samples(encoder, folder, arguments.count) for folder in arguments.images),
     )
     save_file(train(list(samples), arguments.steps).state_dict(), arguments.head)

@@ -8,7 +8,6 @@ extra `train`; `isomer.runtime.convert_corrections` converts the weights for the
 
 from __future__ import annotations
 
-import argparse
 from collections import deque
 from collections.abc import Sequence
 from pathlib import Path
@@ -20,14 +19,13 @@ import torch.nn.functional as F
 from safetensors.torch import save_file
 from torch import Tensor, nn
 
-from isomer.datasets.images import pair_with_masks
-from isomer.datasets.layouts import find_sequences
 from isomer.datasets.sequences import VideoSequence
 from isomer.files import atomic_path
 from isomer.model.correction_network import CorrectionNetwork
 from isomer.model.zoo import create_model
 from isomer.runtime import create_backend
 from isomer.training.allocator import keep_freed_memory
+from isomer.training.arguments import create_parser, list_images, list_videos
 from isomer.training.click_samples import GRID, View, ViewSampler, click_errors
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
@@ -132,19 +130,13 @@ def _find_similar(samples: Sequence[_Sample], discs: Tensor) -> Tensor:
 
 def main() -> None:
     """Train and write the averaged weights."""
-    parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
+    parser = create_parser(__doc__, steps=1700)
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
-    parser.add_argument("--images", type=Path, nargs="+", required=True, help="folders with images and masks")
-    parser.add_argument("--videos", type=Path, nargs="*", default=[], help="datasets of videos with masks")
-    parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
-    parser.add_argument("--steps", type=int, default=1700, help="number of steps")
     arguments = parser.parse_args()
     keep_freed_memory()
     torch.manual_seed(0)
     generator = np.random.default_rng(0)
-    images = [pair for folder in arguments.images for pair in pair_with_masks(folder / "images", folder / "masks")]
-    sequences = [sequence for dataset in arguments.videos for sequence in find_sequences(dataset)]
-    videos = [list_frames(sequence) for sequence in sequences if sequence.name not in arguments.exclude]
+    images, videos = list_images(parser, arguments), list(map(list_frames, list_videos(arguments)))
     network = CorrectionNetwork()
     default = create_model("isomer_efficientnet_lite0")
     network.encoder.encoder.load_state_dict(default.backbone_x.state_dict())

@@ -1,0 +1,29 @@
+"""Converts the detail network to the files that `isomer.segment.detail` runs; `isomer.training.detail` ends with it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import torch
+from numpy.typing import NDArray
+from torch.export import Dim
+
+from isomer.model.detail_network import DetailNetwork
+from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
+from isomer.runtime.openvino_core import core, fold_constants, ov
+from isomer.runtime.quantization import quantize
+
+_FLOAT = [r"(guide|output)[./].*"]  # layers that read or write probabilities, which need more than 256 levels
+
+
+def export_detail(network: DetailNetwork, samples: Sequence[dict[str, NDArray[Any]]], folder: Path) -> None:
+    """Write `detail.onnx` with float16 weights, and `detail_int8.xml`, calibrated on samples of the inputs."""
+    sizes = {axis: 32 * Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
+    inputs = {"image": torch.zeros(1, 64, 96, 3, dtype=torch.uint8), "rough": torch.zeros(1, 64, 96)}
+    model = export_onnx(network.eval(), inputs, (sizes, sizes), "logits").model_proto
+    store_as_float16(model)
+    write_onnx(model, folder / "detail.onnx")
+    quantized = quantize(fold_constants(core().read_model(folder / "detail.onnx")), samples, _FLOAT)
+    ov.save_model(quantized, folder / "detail_int8.xml", compress_to_fp16=False)

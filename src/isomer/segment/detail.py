@@ -1,0 +1,92 @@
+"""Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object.
+
+Each frame is processed on its own, so the result does not depend on where a stream begins.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.warp import resize_map
+from isomer.media import Frame
+from isomer.media.images.resize import downscale, network_size
+from isomer.objects.change_model import to_logits, to_probability
+from isomer.options import Window
+from isomer.runtime.bundled import Runtime, load_network
+from isomer.runtime.machine import usable_cores
+from isomer.segment.key_frames import Prediction
+
+_STRIDE = 32  # the side of a close-up is a multiple of it
+_MARGIN = 0.15  # space around an object, as a fraction of its longer side
+_MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
+_MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
+_SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
+_ROUGH_WEIGHT = 0.15  # of the logits of the rough map, which is based on motion and on the neighboring frames
+_BIAS = -1.0  # added to all logits: videos have more clutter around their objects than the photographs of the training
+
+
+class DetailRefiner:
+    """Refines the maps of frames; see `isomer.model.detail_network`.
+
+    Args:
+        size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.
+        precision: One of `isomer.options.PRECISIONS`.
+        backend: That of the main network. Beside `torch`, this one runs in OpenVINO on the processor.
+    """
+
+    def __init__(self, size: int, precision: str, backend: str = "auto") -> None:
+        self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
+        threads = max(usable_cores() // 2, 1)  # the other stages need the rest
+        runtime: Runtime | None = "onnx" if backend == "onnx" else None
+        self._network = load_network("detail", "adding detail", runtime, threads, precision=precision) if size else None
+
+    def __call__(self, prediction: Prediction) -> Prediction:
+        """Return the prediction with a refined map, in which all but the surroundings of objects stays as it is."""
+        if self._network is None:
+            return prediction
+        image, rough = prediction.frame.image, prediction.probability
+        height, width = image.shape[:2]
+        columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
+        refined, size = resize_map(rough, rows, columns), (self._side, self._side)
+        for box in find_close_ups(rough >= 0.5):
+            window = _to_window(box, refined.shape)
+            rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
+            close_up, part = downscale(image[_to_window(rounded, (height, width))], size), refined[window]
+            logits = self._network({"image": close_up[None], "rough": resize_map(part, *size)[None]})[0][0]
+            logits += _ROUGH_WEIGHT * to_logits(resize_map(part, *logits.shape)) + _BIAS
+            part[:] = to_probability(resize_map(logits, *part.shape))
+        return prediction._replace(probability=refined)
+
+    def warm_up(self) -> None:
+        """Run the network once, because it is compiled at the first call."""
+        self(Prediction(Frame(0, np.zeros((1, 1, 3), np.uint8), 0.0, ""), np.ones((1, 1), np.float32), None))
+
+
+def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
+    """Yield boxes around the largest objects, [[top, left], [bottom, right]] as fractions of the mask's sides.
+
+    Regions that are near each other share a box, because they may be parts of one object.
+    """
+    surroundings = np.zeros(mask.shape, np.uint8)
+    for x, y, width, height in _find_boxes(mask.view(np.uint8)):
+        margin = round(max(_MARGIN * max(width, height), _MIN_MARGIN * mask.size**0.5))
+        surroundings[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin] = 1
+    boxes = sorted(_find_boxes(surroundings), key=lambda box: -box[2] * box[3])
+    for x, y, width, height in boxes[:_MAX_CLOSE_UPS]:
+        if width * height >= _SMALL * boxes[0][2] * boxes[0][3]:
+            yield np.array([(y, x), (y + height, x + width)]) / mask.shape
+
+
+def _find_boxes(mask: NDArray[np.uint8]) -> Iterator[cv2.typing.Rect]:
+    return map(cv2.boundingRect, cv2.findContours(mask, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0])
+
+
+def _to_window(box: NDArray[np.float64], shape: tuple[int, ...]) -> Window:
+    """Return the rows and columns of a box in an image of this shape, at least one of each."""
+    (top, left), (bottom, right) = np.rint(box * shape).astype(int).tolist()
+    bottom, right = max(bottom, 1), max(right, 1)
+    return slice(min(top, bottom - 1), bottom), slice(min(left, right - 1), right)

@@ -1,0 +1,33 @@
+"""Command line of the trainings of the small networks beside the main one."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+
+from isomer.datasets.images import pair_with_masks
+from isomer.datasets.layouts import find_sequences
+from isomer.datasets.sequences import VideoSequence
+
+
+def create_parser(docstring: str | None, steps: int) -> argparse.ArgumentParser:
+    """Return a parser with the options for the data and for the length of the training."""
+    parser = argparse.ArgumentParser(description=(docstring or "").partition("\n")[0])
+    parser.add_argument("--images", type=Path, nargs="*", default=[], help="folders with images and masks")
+    parser.add_argument("--videos", type=Path, nargs="*", default=[], help="datasets of videos with masks")
+    parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
+    parser.add_argument("--steps", type=int, default=steps, help="number of steps")
+    return parser
+
+
+def list_images(parser: argparse.ArgumentParser, arguments: argparse.Namespace) -> list[tuple[Path, Path]]:
+    """Return the files of `--images` with those of their masks, for a training that needs some."""
+    if not arguments.images:
+        parser.error("the following arguments are required: --images")
+    return [pair for folder in arguments.images for pair in pair_with_masks(folder / "images", folder / "masks")]
+
+
+def list_videos(arguments: argparse.Namespace) -> list[VideoSequence]:
+    """Return the sequences of `--videos` without those of `--exclude`."""
+    videos = (video for dataset in arguments.videos for video in find_sequences(dataset))
+    return [video for video in videos if video.name not in arguments.exclude]

@@ -1,0 +1,104 @@
+"""Trains the detail network.
+
+    python -m isomer.training.detail detail.safetensors --images FOLDER ... --videos DATASET ...
+
+Folders of images have `images` and `masks`. A run that was stopped goes on from `detail.state`, also with more steps.
+At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import numpy as np
+import torch
+import torch.nn.functional as F
+from safetensors.torch import save_file
+from torch import Tensor
+
+from isomer.datasets.masks import read_image_mask
+from isomer.files import atomic_path
+from isomer.media.images.files import read_image
+from isomer.model.detail_network import DetailNetwork
+from isomer.model.encoders.inverted import EfficientNetLite0
+from isomer.model.zoo import create_model
+from isomer.runtime.convert_detail import export_detail
+from isomer.segment import Segmenter
+from isomer.training.allocator import keep_freed_memory
+from isomer.training.arguments import create_parser, list_images, list_videos
+from isomer.training.detail_samples import CloseUpSampler
+from isomer.training.ema import MovingAverage
+from isomer.training.loss import segmentation_loss
+from isomer.training.rough_maps import ImagePredictor, predict_video
+
+_BATCH = 8
+_RATES = (6e-5, 1e-3)  # of the encoder and of the rest
+_DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
+_SIDES = (192, 224)  # of the samples before and in the decay
+_CALIBRATION = 64  # samples that determine the ranges of 8-bit integers
+_SAVE_EVERY = 100  # steps
+
+
+def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path) -> DetailNetwork:
+    """Train and return the moving average of the network, which is written with the state of the training."""
+    network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+    rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
+    groups = [{"params": list(network.blocks.parameters())}, {"params": rest}]
+    optimizer = torch.optim.AdamW(groups, betas=(0.9, 0.98), weight_decay=0.02, fused=True)
+    average, start, state = MovingAverage(network, 0.995), 0, weights.with_suffix(".state")
+    parts: tuple[torch.nn.Module | torch.optim.Optimizer, ...] = network, average.model, optimizer
+    if state.exists():
+        start, *stored = torch.load(state, weights_only=True)
+        for part, values in zip(parts, stored, strict=True):
+            part.load_state_dict(values)
+    losses = []
+    for step in range(start + 1, steps + 1):
+        remaining = (steps + 1 - step) / (_DECAY * steps)
+        for group, rate in zip(optimizer.param_groups, _RATES, strict=True):
+            group["lr"] = rate * min(step / 100, 1, remaining)
+        loss = _compute_loss(network, sampler, np.random.default_rng(step), _SIDES[remaining < 1])
+        optimizer.zero_grad()
+        loss.backward()  # type: ignore[no-untyped-call]
+        torch.nn.utils.clip_grad_norm_(network.parameters(), 2.0)
+        optimizer.step()
+        average.update(network, step)
+        losses.append(loss.item())
+        if step % _SAVE_EVERY == 0 or step == steps:
+            print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
+            with atomic_path(state) as temporary:
+                torch.save([step, *(part.state_dict() for part in parts)], temporary)
+            with atomic_path(weights) as temporary:
+                save_file({name: value.contiguous() for name, value in average.model.state_dict().items()}, temporary)
+    return average.model
+
+
+def _compute_loss(network: DetailNetwork, sampler: CloseUpSampler, rng: np.random.Generator, side: int) -> Tensor:
+    samples = [sampler(rng, side) for _ in range(_BATCH)]
+    image, mask, rough = (torch.from_numpy(np.stack(planes)) for planes in zip(*samples, strict=True))
+    logits = F.interpolate(network(image, rough / 255)[:, None], scale_factor=2, mode="bilinear")
+    return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
+
+
+def main() -> None:
+    """Predict the rough maps, train and convert."""
+    parser = create_parser(__doc__, steps=13_500)
+    parser.add_argument("weights", type=Path, help="output file, .safetensors")
+    arguments = parser.parse_args()
+    keep_freed_memory()
+    torch.manual_seed(0)
+    rng = np.random.default_rng(0)
+    predict = ImagePredictor(rng)
+    images = [predict(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
+    # The models were trained on these videos; at small sizes they make about the errors that they make on others.
+    weak = Segmenter(size=224, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=288, edges="map")
+    frames = [frame for video in list_videos(arguments) for model in weak for frame in predict_video(video, model)]
+    sampler, encoder = CloseUpSampler(images, frames), create_model("isomer_efficientnet_lite0").backbone_x
+    assert isinstance(encoder, EfficientNetLite0)
+    network = train(DetailNetwork(encoder), sampler, arguments.steps, arguments.weights)
+    samples = (sampler(rng, _SIDES[-1]) for _ in range(_CALIBRATION))
+    inputs = [{"image": image[None], "rough": rough[None] / np.float32(255)} for image, _, rough in samples]
+    export_detail(network, inputs, arguments.weights.parent)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,149 @@
+"""Training samples for the detail network: close-ups of examples, with further errors in their rough maps."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.warp import warp_backward
+from isomer.spool import probability_to_uint8
+from isomer.synthetic.motion import similarity
+from isomer.synthetic.scene import Image
+from isomer.training.augmentation import degrade, random_crop, warp_image
+from isomer.training.rough_maps import Example
+
+_FRAMES = 0.35  # fraction of the samples that are frames of a video
+_CLUTTERED = 0.2  # fraction before another background: most photographs have plain backgrounds
+_BYSTANDER = 0.25  # fraction with another object beside theirs, mostly behind it
+_SHADOW = 0.15  # fraction with a shadow or a reflection
+_OCCLUDED = 0.12  # fraction with poles or twigs in front
+_MIN_IOU = 0.55  # of a rough map with the mask; below it the map shows another object, which is no matter of detail
+_MIN_RECALL = 0.8  # from maps that lack more of the mask, the network would learn to add whatever stands out
+_MIN_AREA = 200  # pixels of an object
+
+
+class CloseUpSampler:
+    """Creates random samples from the examples of still images and of frames of videos."""
+
+    def __init__(self, images: Sequence[Example], frames: Sequence[Example]) -> None:
+        self._images, self._frames = (
+            [example for example in examples if np.count_nonzero(example.mask) >= _MIN_AREA]
+            for examples in (images, frames or images)
+        )
+
+    def __call__(self, rng: np.random.Generator, side: int) -> Example:
+        """Return a square sample, which depends only on the state of the random number generator."""
+        image, mask, rough = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side)
+        if rng.random() < _CLUTTERED:
+            behind = self._frames[rng.integers(len(self._frames))] if rng.random() < 0.5 else self._other(rng, side)
+            part = warp_image(behind.image, random_crop(rng, behind.image.shape[1::-1], (side, side)), (side, side))
+            inner = np.asarray(cv2.erode(mask, np.ones((3, 3), np.uint8)), np.uint8)  # without a rim of its background
+            image = _blend(part, image, inner // 2 + mask // 2)
+        if rng.random() < _BYSTANDER:
+            image, mask, rough = _add_bystander(rng, Example(image, mask, rough), self._other(rng, side))
+        if rng.random() < _SHADOW:
+            image, mask, rough = _add_shadow(rng, Example(image, mask, rough))
+        if rng.random() < _OCCLUDED:
+            lines = _draw_lines(rng, side)
+            image = _blend(image, np.ascontiguousarray(_close_up(rng, self._frames, side).image[::-1]), lines)
+            mask = np.minimum(mask, 255 - lines)
+            rough = (rough * (1 - rng.random() * cv2.blur(lines, (11, 11)) / 255)).astype(np.uint8)
+        if rng.random() < 0.15:
+            image = np.ascontiguousarray(image[..., rng.permutation(3)])
+        return Example(degrade(rng, image, image)[0], mask, _spoil(rng, rough))
+
+    def _other(self, rng: np.random.Generator, side: int) -> Example:
+        return _close_up(rng, self._images, side)
+
+
+def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) -> Example:
+    """Return the part around the object of a random example, stretched to a square."""
+    image, mask, rough = examples[int(rng.integers(len(examples)))]
+    needed = max(_MIN_IOU * np.maximum(mask, rough).sum(), _MIN_RECALL * mask.sum())
+    if np.minimum(mask, rough).sum() < needed or rng.random() < 0.1:
+        blurred = cv2.GaussianBlur(mask, (0, 0), rng.uniform(0.01, 0.05) * np.sqrt(np.count_nonzero(mask)))
+        weight = rng.uniform(0, 0.5)
+        rough = (weight * rough + (1 - weight) * blurred).astype(np.uint8)
+    size = np.array(mask.shape[::-1])
+    corner, sides = np.reshape(cv2.boundingRect((np.maximum(mask, rough) > 127).view(np.uint8)), (2, 2))
+    wider = np.clip((sides + 0.3 * sides.max()) * rng.uniform(0.7, 1.25) * rng.uniform(0.9, 1.1, 2), 48, size)
+    x, y = np.clip(corner + sides / 2 + rng.normal(0, 0.06, 2) * wider, wider / 2, size - wider / 2)
+    angle = rng.normal(0, 0.1) + np.pi / 2 * rng.integers(4) * (rng.random() < 0.15)
+    scale = side / wider
+    turn = similarity(angle, 1, (x * scale[0], y * scale[1]), (side / 2, side / 2), mirror=rng.random() < 0.5)
+    return Example(*(warp_image(plane, turn @ np.diag([*scale, 1]), (side, side)) for plane in (image, mask, rough)))
+
+
+def _add_bystander(rng: np.random.Generator, sample: Example, other: Example) -> Example:
+    image, mask, rough = sample
+    side = len(image)
+    x, y = side * (0.5 + rng.choice((-1, 1)) * rng.uniform(0.15, 0.45)), side * rng.uniform(0.2, 0.8)
+    matrix = similarity(0, rng.uniform(0.4, 1), (side / 2, side / 2), (x, y))
+    alpha = np.asarray(cv2.warpAffine(other.mask, matrix[:2], (side, side)), np.uint8)
+    if rng.random() < 0.25:
+        mask, rough = np.minimum(mask, 255 - alpha), np.minimum(rough, 255 - cv2.blur(alpha, (15, 15)))
+    else:
+        alpha = np.minimum(alpha, 255 - mask)
+    return Example(_blend(image, warp_image(other.image, matrix, (side, side)), alpha), mask, _leak(rng, rough, alpha))
+
+
+def _add_shadow(rng: np.random.Generator, sample: Example) -> Example:
+    image, mask, rough = sample
+    _, top, _, height = cv2.boundingRect(mask)
+    ground, slant, length = top + height * rng.uniform(0.85, 1), rng.normal(0, 0.5), rng.uniform(0.1, 0.8)
+    matrix = np.array([(1, slant, -slant * ground), (0, -length, (1 + length) * ground)])
+    mirrored = cv2.GaussianBlur(cv2.warpAffine(np.dstack([image, mask]), matrix, mask.shape), (0, 0), rng.uniform(1, 3))
+    alpha = np.minimum(mirrored[..., 3], 255 - mask)
+    colors, opacity = mirrored[..., :3] * max(rng.uniform(-0.5, 0.7), 0), alpha * rng.uniform(0.4, 0.85)
+    return Example(_blend(image, colors.astype(np.uint8), opacity.astype(np.uint8)), mask, _leak(rng, rough, alpha))
+
+
+def _leak(rng: np.random.Generator, rough: Image, region: Image) -> Image:
+    """Return a map that reaches a little into a neighboring region."""
+    near = cv2.GaussianBlur(rough, (0, 0), rng.uniform(0.01, 0.08) * len(rough)) * rng.uniform(0.5, 2.5)
+    return np.asarray(np.maximum(rough, np.minimum(near, cv2.blur(region, (7, 7)))), np.uint8)
+
+
+def _spoil(rng: np.random.Generator, rough: Image) -> Image:
+    """Add the errors of maps between key frames, which are means of warped maps, and of unknown kinds of things."""
+    side, probability = len(rough), rough / np.float32(255)
+    if rng.random() < 0.25:  # limbs are lost, or the gaps between them
+        disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, [int(rng.integers(5, side // 9)) | 1] * 2)
+        plump = cv2.morphologyEx(rough, cv2.MORPH_OPEN if rng.random() < 0.55 else cv2.MORPH_CLOSE, disc)
+        probability += np.float32(rng.uniform(0.7, 1)) * (plump / np.float32(255) - probability)
+    if rng.random() < 0.3:  # the outline bulges out, around shadows and bystanders, and caves in
+        inside, outside = (cv2.distanceTransform(x.view(np.uint8), cv2.DIST_L2, 3) for x in (rough > 127, rough < 128))
+        noise = _noise(rng, side) + rng.normal(0.2, 0.4)
+        depth = (inside - outside) / side + rng.uniform(0.02, 0.07) * (noise - noise.clip(-0.5, 0.5))
+        probability += np.float32(rng.uniform(0.6, 1)) * (np.clip(0.5 + 20 * depth.clip(-1, 1), 0, 1) - probability)
+    if rng.random() < 0.6:
+        reach = rng.uniform(0.003, 0.025) * side
+        flows = (reach * np.dstack([_noise(rng, side), _noise(rng, side)]) for _ in range(2))
+        probability = np.mean([warp_backward(probability, flow) for flow in flows], 0)
+    if rng.random() < 0.5:
+        blurred = np.clip(cv2.GaussianBlur(probability, (0, 0), rng.uniform(0.003, 0.025) * side), 0.003, 0.997)
+        logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * _noise(rng, side)
+        probability = 1 / (1 + np.exp(-rng.uniform(1, 2) * logits))
+    return probability_to_uint8(probability)
+
+
+def _noise(rng: np.random.Generator, side: int) -> NDArray[np.float32]:
+    """Return smooth noise with a variance of about 1, float32 [side, side]."""
+    cells = rng.standard_normal(rng.integers(4, 10, 2), np.float32)
+    return np.asarray(cv2.resize(cells, (side, side), interpolation=cv2.INTER_CUBIC), np.float32)
+
+
+def _draw_lines(rng: np.random.Generator, side: int) -> Image:
+    lines, count = np.zeros((side, side), np.uint8), rng.integers(1, 5)
+    for top, bottom in rng.integers(side, size=(count, 2)).tolist():
+        end = (top + bottom) // 2, int(rng.integers(-side, side // 2))
+        cv2.line(lines, (bottom, side), end, 255, int(rng.integers(2, 3 + side // (10 * count))), cv2.LINE_AA)
+    return lines
+
+
+def _blend(behind: Image, front: Image, alpha: Image) -> Image:
+    weight = cv2.GaussianBlur(alpha / np.float32(255), (3, 3), 0)
+    return np.asarray(cv2.blendLinear(front, behind, weight, 1 - weight), np.uint8)

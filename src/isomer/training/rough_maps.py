@@ -1,0 +1,60 @@
+"""Images with their true mask and a rough probability map, which has the errors that Isomer really makes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+
+from isomer.datasets.sequences import VideoSequence
+from isomer.flow import DISFlow, flow_to_image
+from isomer.media.images.files import read_image
+from isomer.media.images.resize import resize_image
+from isomer.runtime import create_backend
+from isomer.segment import Segmenter
+from isomer.spool import probability_to_uint8
+from isomer.synthetic.motion import similarity
+from isomer.synthetic.scene import Image
+from isomer.training.augmentation import warp_image
+
+_SIZES = (96, 128, 160, 192)  # of the network input for images, whose objects are larger than those of videos
+
+
+class Example(NamedTuple):
+    """An image with two masks of its size."""
+
+    image: Image  # RGB, uint8 [H, W, 3]
+    mask: Image  # 255 on the object, uint8 [H, W]
+    rough: Image  # 255 times the predicted probability, uint8 [H, W]
+
+
+class ImagePredictor:
+    """Predicts the map of a still image, whose object it moves against the background for the flow."""
+
+    def __init__(self, generator: np.random.Generator) -> None:
+        self._backends = {size: create_backend("isomer_efficientnet_lite0", precision="int8") for size in _SIZES}
+        self._flow, self._generator = DISFlow(), generator
+
+    def __call__(self, image: Image, mask: Image) -> Example:
+        """Return the example of an image and its mask."""
+        side = int(self._generator.choice(_SIZES))
+        first, alpha = resize_image(image, (side, side)), resize_image(mask, (side, side))
+        moved = self._move(np.dstack([first, alpha]))
+        second = np.where(moved[..., 3:] > 127, moved[..., :3], self._move(first))
+        flow = flow_to_image(self._flow.estimate(first, second))
+        probability = self._backends[side](first[None], flow[None])[0]
+        return Example(image, mask, probability_to_uint8(np.asarray(cv2.resize(probability, mask.shape[::-1]))))
+
+    def _move(self, image: Image) -> Image:
+        side, normal = len(image), self._generator.normal
+        x, y = normal(side / 2, 0.02 * side, 2)
+        return warp_image(image, similarity(normal(0, 0.03), 1, (side / 2, side / 2), (x, y)), (side, side))
+
+
+def predict_video(video: VideoSequence, segmenter: Segmenter) -> Iterator[Example]:
+    """Yield the examples of the frames that have a mask."""
+    for path, frame in zip(video.frames, segmenter(map(read_image, video.frames)), strict=True):
+        if path.stem in video.masks:
+            yield Example(frame.image, video.mask(path), probability_to_uint8(frame.probability))

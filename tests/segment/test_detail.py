@@ -1,0 +1,103 @@
+"""The detail network in the package, and the close-ups that it reads."""
+
+import cv2
+import numpy as np
+import pytest
+
+from isomer import Segmenter
+from isomer.formats import BATCH_MANIFEST
+from isomer.media import Frame
+from isomer.options import QUALITY_PRESETS, SegmenterOptions, VideoOptions
+from isomer.output_settings import resume_options
+from isomer.segment.detail import DetailRefiner, find_close_ups
+from isomer.segment.key_frames import Prediction
+from isomer.synthetic.car_scene import draw_scene
+
+
+def iou(one, other):
+    return (one & other).sum() / (one | other).sum()
+
+
+def draw_figures(*columns):
+    """Return an image of figures with thin limbs, their mask, and a map that has little more than their bodies."""
+    mask = np.zeros((240, 640), np.uint8)
+    for x in columns:
+        cv2.ellipse(mask, (x, 110), (26, 50), 0, 0, 360, 1, -1)
+        for end in (x - 40, 165), (x + 40, 165), (x - 42, 70), (x + 42, 70):
+            cv2.line(mask, (x, 110), end, 1, 8)
+    noise = cv2.blur(np.random.default_rng(0).normal(0, 30, (240, 640, 3)), (5, 5))
+    image = (np.where(mask[..., None], (190, 60, 50), (90, 140, 100)) + noise).astype(np.uint8)
+    return image, mask > 0, cv2.GaussianBlur(mask.astype(np.float32), (0, 0), 7)
+
+
+def refine(refiner, image, rough):
+    return refiner(Prediction(Frame(0, image, 0.0, "0"), rough, None)).probability
+
+
+@pytest.fixture(scope="module")
+def refiner():
+    return DetailRefiner(224, "int8")
+
+
+@pytest.mark.parametrize(("precision", "backend"), [("int8", "auto"), ("float", "openvino"), ("float", "onnx")])
+def test_limbs_of_each_object_return(precision, backend):
+    image, mask, rough = draw_figures(100, 500)
+    refined = refine(DetailRefiner(224, precision, backend), image, rough)
+    for half in np.s_[:, :320], np.s_[:, 320:]:
+        assert iou(rough[half] > 0.5, mask[half]) < 0.85
+        assert iou(refined[half] > 0.5, mask[half]) > 0.92
+
+
+def test_an_object_that_the_map_lacks_is_not_added(refiner):
+    image, rough = draw_figures(100, 500)[0], draw_figures(100)[2] * np.float32(0.9) + np.float32(0.1)
+    before = rough.copy()
+    assert np.array_equal(refine(refiner, image, rough)[:, 200:], before[:, 200:])
+    assert np.array_equal(rough, before)  # the next frames are interpolated from it
+
+
+def test_outlines_stay_in_place_in_a_large_frame(refiner):
+    image, mask, rough = draw_figures(500)
+    refined = refine(refiner, cv2.resize(image, (3201, 1199)), cv2.resize(rough, (341, 128)))
+    assert refined.size == pytest.approx(448**2, rel=0.01)
+    assert iou(cv2.resize(refined, (640, 240)) > 0.5, mask) > 0.92
+
+
+@pytest.mark.parametrize("shape", [(1, 1), (2, 900), (900, 3), (17, 19)])
+@pytest.mark.parametrize("window", [np.s_[:0], np.s_[:], np.s_[:1, :1], np.s_[-1:, -1:]])
+def test_any_frame_and_map_give_probabilities(refiner, shape, window):
+    rough = np.zeros((64, 96), np.float32)
+    rough[window] = 1
+    refined = refine(refiner, np.zeros((*shape, 3), np.uint8), rough)
+    assert (refined.shape, refined.dtype) == (shape, np.float32)
+    assert 0 <= refined.min() <= refined.max() <= 1
+
+
+@pytest.mark.parametrize(("columns", "count"), [((), 0), ((100, 200), 1), ((100, 500), 2), ((70, 230, 390, 550), 3)])
+def test_neighbors_share_a_close_up_and_a_crowd_gets_three(columns, count):
+    assert len(list(find_close_ups(draw_figures(*columns)[1]))) == count
+
+
+def test_masks_of_a_video_become_more_exact():
+    scene = draw_scene(np.random.default_rng(0), (428, 240))
+    images, masks = zip(*map(scene.render, range(4)), strict=True)
+    without, detailed = (
+        iou(np.stack([frame.mask() for frame in Segmenter(size=192, detail=size)(images)]), np.stack(masks) > 127)
+        for size in (0, 224)
+    )
+    assert detailed > without + 0.01
+
+
+@pytest.mark.parametrize("given", [{"model": "mine.safetensors"}, {"model": "isomer_mobilenet_v2"}, {"passes": 3}])
+def test_maps_of_other_networks_are_only_refined_on_request(given):
+    assert SegmenterOptions(**given).preset_values.detail == 0
+    assert SegmenterOptions(**given, detail=128).preset_values.detail == 128
+
+
+@pytest.mark.parametrize("quality", QUALITY_PRESETS)
+def test_an_unfinished_run_goes_on_as_it_began(quality, tmp_path):
+    options = VideoOptions(quality=quality)
+    today = options.as_dict(SegmenterOptions)
+    earlier = {name: value for name, value in today.items() if name != "detail"}
+    for stored in today, earlier, earlier | {"detail": 0}:
+        resumed = resume_options(options, stored, tmp_path, BATCH_MANIFEST)
+        assert resumed.as_dict(SegmenterOptions) == {"detail": 0} | stored

@@ -1,0 +1,46 @@
+"""Training of the detail network."""
+
+import cv2
+import numpy as np
+import pytest
+
+torch = pytest.importorskip("torch")
+
+from isomer.model.detail_network import DetailNetwork  # noqa: E402
+from isomer.model.encoders.inverted import EfficientNetLite0  # noqa: E402
+from isomer.synthetic.car_scene import draw_scene  # noqa: E402
+from isomer.training.detail import train  # noqa: E402
+from isomer.training.detail_samples import CloseUpSampler  # noqa: E402
+from isomer.training.rough_maps import Example, ImagePredictor  # noqa: E402
+
+
+def create_sampler():
+    mask = cv2.ellipse(np.zeros((120, 200), np.uint8), (130, 50), (50, 25), 30, 0, 360, 255, -1)
+    return CloseUpSampler([Example(np.dstack([mask] * 3), mask, cv2.blur(mask, (9, 9)))], [])
+
+
+def iou(one, other):
+    return ((one > 127) & (other > 127)).sum() / ((one > 127) | (other > 127)).sum()
+
+
+def test_samples_have_exact_masks_and_rough_maps():
+    sampler, rng = create_sampler(), np.random.default_rng(0)
+    samples = [sampler(rng, 96) for _ in range(60)]
+    assert np.median([iou(image[..., 0], mask) for image, mask, _ in samples]) > 0.9
+    assert 0.7 < np.median([iou(rough, mask) for _, mask, rough in samples]) < 0.95
+
+
+def test_the_rough_map_of_an_image_shows_its_object():
+    image, mask = draw_scene(np.random.default_rng(0), (256, 144)).render(0)
+    assert 0.5 < iou(ImagePredictor(np.random.default_rng(0))(image, mask).rough, mask) < 1
+
+
+def test_a_prolonged_run_gives_the_weights_of_a_whole_one(tmp_path):
+    sampler = create_sampler()
+
+    def run(name, steps):
+        torch.manual_seed(0)
+        train(DetailNetwork(EfficientNetLite0()), lambda rng, _: sampler(rng, 64), steps, tmp_path / name)
+        return (tmp_path / name).read_bytes()
+
+    assert run("parts.safetensors", 2) != run("parts.safetensors", 3) == run("whole.safetensors", 3)
