@@ -5,6 +5,7 @@ import sys
 
 import pytest
 
+from isomer.cli.main import main
 from isomer.progress import Progress
 
 
@@ -73,3 +74,13 @@ def test_closed_standard_error_is_no_problem(
         progress.step()
         progress.write("failed")
     assert capsys.readouterr().out == ""
+
+
+@pytest.mark.parametrize("command", ["segment", "objects"])
+def test_passes_before_the_last_show_their_progress(command, tmp_path, monkeypatch, capsys):
+    clip = str(tmp_path / "clip.mp4")
+    assert main(["synth", clip, "--size", "128x96", "--frames", "3"]) == 0
+    monkeypatch.setattr("isomer.progress.LINE_INTERVAL", 0)
+    assert main([command, clip, "--passes", "2", "--size", "96"]) == 0
+    finished = [line.partition(",")[0] for line in capsys.readouterr().err.splitlines() if "3 of 3" in line]
+    assert finished == ["isomer: pass 1 of 2: 3 of 3 frames", "isomer: 3 of 3 frames"]

@@ -80,7 +80,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=2, passes=3, detail=0),
+    "best": QualityPreset(size=512, key_interval=2, passes=3, detail=256),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
@@ -211,9 +211,9 @@ class SegmenterOptions(OptionGroup):
         """Values of the preset options: those given, and the quality preset's for the rest."""
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
         values = replace(QUALITY_PRESETS[self.quality], **given)
-        # Who compares or trains networks needs their own maps, and those of SAM 2 have their detail.
-        is_final = values.model != QualityPreset.model or values.passes == 3
-        return replace(values, detail=0) if is_final and self.detail is None else values
+        if self.detail is None and values.model != QualityPreset.model:
+            return replace(values, detail=0)  # who compares or trains networks needs their own maps
+        return values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
         """Return the values of the options that another group has too, by name, with the preset's values."""

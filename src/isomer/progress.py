@@ -17,13 +17,14 @@ class Progress:
         total: Number of steps; None if it is unknown.
         unit: Name of a step, such as "frame".
         shown: Whether to show the progress.
+        title: Which part of the work it is, if there are several.
     """
 
-    def __init__(self, total: int | None, unit: str, *, shown: bool = True) -> None:
+    def __init__(self, total: int | None, unit: str, *, shown: bool = True, title: str = "") -> None:
         is_terminal = sys.stderr is not None and sys.stderr.isatty()
-        self._bar = tqdm(total=total, unit=unit, disable=not (shown and is_terminal), leave=False)
+        self._bar = tqdm(desc=title, total=total, unit=unit, disable=not (shown and is_terminal), leave=False)
         self._has_lines = shown and not is_terminal
-        self._unit = unit
+        self._unit, self._prefix = unit, title and f"{title}: "
         self._total = total
         self._done = 0
         self._start = self._last_line = time.monotonic()
@@ -37,7 +38,7 @@ class Progress:
             self._last_line = now
             total = "" if self._total is None else f" of {self._total}"
             rate = self._done / (now - self._start)
-            self.write(f"{self._done}{total} {self._unit}s, {rate:.1f} {self._unit}s/s")
+            self.write(f"{self._prefix}{self._done}{total} {self._unit}s, {rate:.1f} {self._unit}s/s")
 
     def report(self, done: int, total: int) -> None:
         """Count one more step of a part of the work, which is step `done` of its `total`."""

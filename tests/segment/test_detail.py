@@ -87,7 +87,7 @@ def test_masks_of_a_video_become_more_exact():
     assert detailed > without + 0.01
 
 
-@pytest.mark.parametrize("given", [{"model": "mine.safetensors"}, {"model": "isomer_mobilenet_v2"}, {"passes": 3}])
+@pytest.mark.parametrize("given", [{"model": "mine.safetensors"}, {"model": "isomer_mobilenet_v2"}])
 def test_maps_of_other_networks_are_only_refined_on_request(given):
     assert SegmenterOptions(**given).preset_values.detail == 0
     assert SegmenterOptions(**given, detail=128).preset_values.detail == 128

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import time
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -41,7 +42,7 @@ def segment_object_at(
         place = parse_point(point)
     except ValueError as error:
         raise ArgumentError("at", point, str(error)) from None
-    defaults = VideoOptions()
+    defaults, started = VideoOptions(), time.perf_counter()
     with TemporaryDirectory() as folder:
         project = Path(folder) / f"video{SUFFIX}"
         objects = find_objects(video, options, project, progress=progress)
@@ -61,6 +62,7 @@ def segment_object_at(
         # The project has the options that its results were made with.
         changeable = replace(options, keep=(object_id,), **{name: getattr(defaults, name) for name in FIXED_OPTIONS})
         summary = segment_video(project, output, **changeable.as_dict(VideoOptions), progress=progress)
+    summary = replace(summary, seconds=time.perf_counter() - started)
     if output is None and not Path(video).is_absolute():  # the project has the absolute path of the video
         return replace(summary, outputs=tuple(Path(os.path.relpath(path)) for path in summary.outputs))
     return summary

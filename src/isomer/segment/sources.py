@@ -13,6 +13,7 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.results.project import is_project
 from isomer.results.project_reader import ProjectReader
+from isomer.segment.pass_progress import FramesWithProgress
 from isomer.segment.segmenter import Segmenter
 from isomer.segment.tracking import restore_frames, segment_frames
 
@@ -44,22 +45,23 @@ def open_source(
         path: Path of the file or folder.
         options: Options of the run.
         image16: Whether outputs need frames with more than 8 bits per channel.
-        progress: Whether to show the progress of slow corrections.
+        progress: Whether to show the progress of the work before the first result: slow corrections, early passes.
 
     Raises:
         InputError: The file or an option is invalid.
     """
-    return _open_project(path, options, image16, progress) if is_project(path) else _open_video(path, options, image16)
+    return (_open_project if is_project(path) else _open_video)(path, options, image16, progress)
 
 
 @contextmanager
-def _open_video(path: str | Path, options: VideoOptions, image16: bool) -> Iterator[SegmentedSource]:
+def _open_video(path: str | Path, options: VideoOptions, image16: bool, progress: bool) -> Iterator[SegmentedSource]:
     source = open_frames(path, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
     _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", source.path, *source.size, source.count, source.fps)
     frames = SampledFrames(source, options.stride, options.start, options.end)
 
     def segment(on_frame: Callable[[], object]) -> Generator[SegmentedFrame, None, None]:
-        return segment_frames(Segmenter(**options.as_dict(SegmenterOptions)), frames, options, on_frame)
+        counted = FramesWithProgress(frames, options.preset_values.passes, progress)
+        return segment_frames(Segmenter(**options.as_dict(SegmenterOptions)), counted, options, on_frame)
 
     yield SegmentedSource(frames, options, segment)
 

@@ -30,6 +30,7 @@ from isomer.results.project_reader import ProjectReader, refuse_other_results
 from isomer.results.project_writer import create_project, relative_video_path
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.key_frames import Prediction
+from isomer.segment.pass_progress import FramesWithProgress
 from isomer.segment.prefetch import prefetch
 from isomer.segment.segmenter import Segmenter, upsample_predictions
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
@@ -188,7 +189,8 @@ def find_objects(
     with FileTransaction() as transaction, VideoTracker(options.threshold) as tracker, Spool(np.uint8) as maps:
         with Progress(frames.count, "frame", shown=progress) as bar:
             segmenter = Segmenter(**options.as_dict(SegmenterOptions))
-            objects = track_video(segmenter, frames, maps, tracker, bar.step)
+            counted = FramesWithProgress(frames, options.preset_values.passes, progress)
+            objects = track_video(segmenter, counted, maps, tracker, bar.step)
         if out is not None:
             path = Path(out)
             create_project(
