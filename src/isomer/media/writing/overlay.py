@@ -43,7 +43,7 @@ def _draw_object(
     box = (slice(top, top + height), slice(left, left + width))
     tinted = np.rint(_LEVELS + (np.array(color) - _LEVELS) * _TINT_WEIGHT).astype(np.uint8)[None]
     cv2.copyTo(cv2.LUT(image[box], tinted), mask[box], overlay[box])
-    contours, _ = cv2.findContours(mask, cv2.RETR_LIST, cv2.CHAIN_APPROX_NONE)
+    contours, _ = cv2.findContours(mask, cv2.RETR_LIST, cv2.CHAIN_APPROX_SIMPLE)
     outline = [round(255 + (level - 255) * _OUTLINE_WEIGHT) for level in color]
     thickness = max(1, round(min(mask.shape) / 240))
     cv2.drawContours(overlay, contours, -1, outline, thickness, cv2.LINE_AA)
