@@ -93,7 +93,7 @@ def main() -> None:
     parser.add_argument("-o", dest="out", type=Path, default=Path("failures.png"), help="output image")
     arguments = parser.parse_args()
     values = MaskValues.parse(arguments.background, arguments.unknown)
-    segmenter = Segmenter(arguments.model, views=arguments.views, key_interval=1, smoothing=0)
+    segmenter = Segmenter(arguments.model, views=arguments.views, key_interval=1, smoothing=0, detail=0)
 
     worst: list[Result] = []
     print("| sequence | frames | mean J | worst frame | J |\n| --- | --- | --- | --- | --- |")

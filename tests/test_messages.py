@@ -28,7 +28,7 @@ def read_strings(file: Path) -> Iterator[str]:
 def test_messages_of_the_library_name_no_command_line_options() -> None:
     """`serve` and programs of their own may name options, because only a command line starts them."""
     files = [file for file in ROOT.rglob("*.py") if not {"cli", "serve"} & set(file.relative_to(ROOT).parts)]
-    files = [file for file in files if "argparse" not in file.read_text(encoding="utf-8")]
+    files = [file for file in files if "add_argument(" not in file.read_text(encoding="utf-8")]
     assert len(files) > 100
     strings = [(file.name, text) for file in files for text in read_strings(file) if re.search(r"--[a-z]{2}", text)]
     assert [text for _, text in strings if not re.search("pip install|isomer [a-z]+ ", text)] == []

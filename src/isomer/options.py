@@ -74,13 +74,13 @@ class QualityPreset:
     smoothing: float = 1.0
     passes: int = 1
     precision: str = "int8"
-    detail: int = 224
+    detail: int = 256
 
 
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=2, passes=3, detail=256),
+    "best": QualityPreset(size=512, key_interval=2, passes=3),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 

@@ -15,6 +15,7 @@ from isomer.flow.warp import resize_map
 from isomer.media import Frame
 from isomer.media.images.resize import downscale, network_size
 from isomer.objects.change_model import to_logits, to_probability
+from isomer.objects.close_up import touched_regions
 from isomer.options import Window
 from isomer.runtime.bundled import Runtime, load_network
 from isomer.runtime.machine import usable_cores
@@ -26,7 +27,8 @@ _MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 _SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
 _ROUGH_WEIGHT = 0.15  # of the logits of the rough map, which is based on motion and on the neighboring frames
-_BIAS = -1.0  # added to all logits: videos have more clutter around their objects than the photographs of the training
+_BIAS = -0.5  # added to all logits: videos have more clutter around their objects than the photographs of the training
+_FAINT = -1.0  # logit above which refining the edges may turn a pixel into the object
 
 
 class DetailRefiner:
@@ -35,13 +37,14 @@ class DetailRefiner:
     Args:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.
         precision: One of `isomer.options.PRECISIONS`.
-        backend: That of the main network. Beside `torch`, this one runs in OpenVINO on the processor.
+        backend: That of the main network. Beside `torch`, this one runs in OpenVINO on the processor, in float32.
     """
 
     def __init__(self, size: int, precision: str, backend: str = "auto") -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
         threads = max(usable_cores() // 2, 1)  # the other stages need the rest
         runtime: Runtime | None = "onnx" if backend == "onnx" else None
+        precision = "float" if backend == "torch" else precision
         self._network = load_network("detail", "adding detail", runtime, threads, precision=precision) if size else None
 
     def __call__(self, prediction: Prediction) -> Prediction:
@@ -57,13 +60,20 @@ class DetailRefiner:
             rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
             close_up, part = downscale(image[_to_window(rounded, (height, width))], size), refined[window]
             logits = self._network({"image": close_up[None], "rough": resize_map(part, *size)[None]})[0][0]
-            logits += _ROUGH_WEIGHT * to_logits(resize_map(part, *logits.shape)) + _BIAS
+            logits = _combine(logits, resize_map(part, *logits.shape))
             part[:] = to_probability(resize_map(logits, *part.shape))
         return prediction._replace(probability=refined)
 
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
         self(Prediction(Frame(0, np.zeros((1, 1, 3), np.uint8), 0.0, ""), np.ones((1, 1), np.float32), None))
+
+
+def _combine(logits: NDArray[np.float32], rough: NDArray[np.float32]) -> NDArray[np.float32]:
+    """Return the network's logits with the evidence of the rough map, and without regions that it does not touch."""
+    combined = logits + _ROUGH_WEIGHT * to_logits(rough) + _BIAS
+    is_speck = (combined > _FAINT) & ~touched_regions(combined > _FAINT, rough >= 0.5)
+    return np.where(is_speck, _FAINT - 1, combined).astype(np.float32)
 
 
 def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
