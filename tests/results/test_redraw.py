@@ -92,6 +92,17 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     np.testing.assert_array_equal(read_maps(project), before)
 
 
+def test_a_redrawing_that_was_stored_without_detail_gets_none(project):
+    correct(project, "--add", "0.2,0.36@0", "--redraw", "0")
+    detailed, content = read_maps(project), json.loads(project.read_text())
+    assert content["corrections"][-1].pop("detail")
+    project.write_text(json.dumps(content))
+    correct(project, "--remove", "0.81,0.42@0")
+    correct(project, "--undo")
+    assert json.loads(project.read_text()) == content
+    assert (read_maps(project) != detailed).any((1, 2)).tolist() == [False, True, True]  # the corrected frame never
+
+
 def test_a_shot_without_an_object_stays_and_says_why(tmp_path):
     project = create_project(tmp_path, [])
     correct(project, "--redraw", "1")

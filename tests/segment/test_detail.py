@@ -6,11 +6,9 @@ import pytest
 
 from isomer import Segmenter
 from isomer.formats import BATCH_MANIFEST
-from isomer.media import Frame
+from isomer.objects.detail import DetailRefiner, find_close_ups
 from isomer.options import QUALITY_PRESETS, SegmenterOptions, VideoOptions
 from isomer.output_settings import resume_options
-from isomer.segment.detail import DetailRefiner, find_close_ups
-from isomer.segment.key_frames import Prediction
 from isomer.synthetic.car_scene import draw_scene
 
 
@@ -30,10 +28,6 @@ def draw_figures(*columns):
     return image, mask > 0, cv2.GaussianBlur(mask.astype(np.float32), (0, 0), 7)
 
 
-def refine(refiner, image, rough):
-    return refiner(Prediction(Frame(0, image, 0.0, "0"), rough, None)).probability
-
-
 @pytest.fixture(scope="module")
 def refiner():
     return DetailRefiner(224, "int8")
@@ -42,7 +36,7 @@ def refiner():
 @pytest.mark.parametrize(("precision", "backend"), [("int8", "auto"), ("float", "openvino"), ("float", "onnx")])
 def test_limbs_of_each_object_return(precision, backend):
     image, mask, rough = draw_figures(100, 500)
-    refined = refine(DetailRefiner(224, precision, backend), image, rough)
+    refined = DetailRefiner(224, precision, backend)(image, rough)
     for half in np.s_[:, :320], np.s_[:, 320:]:
         assert iou(rough[half] > 0.5, mask[half]) < 0.85
         assert iou(refined[half] > 0.5, mask[half]) > 0.92
@@ -51,13 +45,13 @@ def test_limbs_of_each_object_return(precision, backend):
 def test_an_object_that_the_map_lacks_is_not_added(refiner):
     image, rough = draw_figures(100, 500)[0], draw_figures(100)[2] * np.float32(0.9) + np.float32(0.1)
     before = rough.copy()
-    assert np.array_equal(refine(refiner, image, rough)[:, 200:], before[:, 200:])
+    assert np.array_equal(refiner(image, rough)[:, 200:], before[:, 200:])
     assert np.array_equal(rough, before)  # the next frames are interpolated from it
 
 
 def test_outlines_stay_in_place_in_a_large_frame(refiner):
     image, mask, rough = draw_figures(500)
-    refined = refine(refiner, cv2.resize(image, (3201, 1199)), cv2.resize(rough, (341, 128)))
+    refined = refiner(cv2.resize(image, (3201, 1199)), cv2.resize(rough, (341, 128)))
     assert refined.size == pytest.approx(448**2, rel=0.01)
     assert iou(cv2.resize(refined, (640, 240)) > 0.5, mask) > 0.92
 
@@ -67,7 +61,7 @@ def test_outlines_stay_in_place_in_a_large_frame(refiner):
 def test_any_frame_and_map_give_probabilities(refiner, shape, window):
     rough = np.zeros((64, 96), np.float32)
     rough[window] = 1
-    refined = refine(refiner, np.zeros((*shape, 3), np.uint8), rough)
+    refined = refiner(np.zeros((*shape, 3), np.uint8), rough)
     assert (refined.shape, refined.dtype) == (shape, np.float32)
     assert 0 <= refined.min() <= refined.max() <= 1
 

@@ -30,13 +30,12 @@ from isomer.media import OUTPUT_FORMATS, Frame, SegmentedFrame, open_frames, ope
 from isomer.media.images.resize import network_size, resize_image
 from isomer.model.weights import find_checkpoint
 from isomer.model.zoo import create_model
+from isomer.objects.detail import DetailRefiner
 from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
-from isomer.segment.detail import DetailRefiner
 from isomer.segment.edges.stream import refine_edges
-from isomer.segment.key_frames import Prediction
 from isomer.segment.segmenter import Segmenter
 from isomer.segment.smoothing import smooth
 from isomer.segment.video import segment_video
@@ -217,8 +216,8 @@ class _Run:
         self._time(
             "interpolation", lambda: list(interpolate(maps[0], maps[0], [matcher.between(source, 0.5, *gray_images)]))
         )
-        prediction = self._time("detail", partial(self._add_detail, Prediction(source, maps[0], None)))
-        probability = self._time("upsample", partial(resize_map, prediction.probability, *source.image.shape[:2]))
+        refined = self._time("detail", partial(self._add_detail, source.image, maps[0]))
+        probability = self._time("upsample", partial(resize_map, refined, *source.image.shape[:2]))
         segmented_frames = [
             (SegmentedFrame.from_frame(frame, probability), flow)
             for frame, flow in ((source, None), (target, flows[0]))

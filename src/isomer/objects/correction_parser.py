@@ -61,7 +61,7 @@ def parse_corrections(
     redrawn = {}
     for text in redraw:
         try:
-            redrawn[frame_times[position_of(frame_times, parse_time(text))].index] = {"redraw": True}
+            redrawn[frame_times[position_of(frame_times, parse_time(text))].index] = {"redraw": True, "detail": True}
         except ValueError as error:
             raise ArgumentError("redraw", text, str(error)) from None
     return [

@@ -33,8 +33,9 @@ class Correction:
         mask: Mask of the object, run lengths as in COCO: {"size": [h, w], "counts": ...}.
         object_id: ID of the object to correct; None for the nearest.
         holds: Whether the correction holds through the shot. Those of versions up to 0.2 fade within a dozen frames.
-        redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is far more
+        redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is more
             accurate, and takes about a minute per 100 frames on two cores.
+        detail: Whether the detail network refines what SAM 2 draws. Corrections that are stored without it have none.
     """
 
     frame: int
@@ -45,6 +46,7 @@ class Correction:
     object_id: int | None = None
     holds: bool = True
     redraw: bool = False
+    detail: bool = True
 
     @property
     def changes_frame(self) -> bool:
@@ -54,8 +56,9 @@ class Correction:
     def to_dict(self) -> dict[str, Any]:
         """Return the correction as in project files; the keys never change."""
         keys = {"object_id": "number"}  # the others are the names of the fields
-        # Versions without `redraw` read all other files.
-        return {keys.get(name, name): value for name, value in vars(self).items() if value or name != "redraw"}
+        # Versions without these two read all files that do not need them.
+        is_needed = {"redraw": self.redraw, "detail": self.redraw and self.detail}
+        return {keys.get(name, name): value for name, value in vars(self).items() if is_needed.get(name, True)}
 
     @classmethod
     def from_dict(cls, content: dict[str, Any], *, holds: bool = True) -> Correction:
@@ -72,6 +75,7 @@ class Correction:
             object_id=None if number is None else int(number),
             holds=bool(content.get("holds", holds)),
             redraw=bool(content.get("redraw")),
+            detail=bool(content.get("detail", not content.get("redraw"))),
         )
         if any(
             not 0 <= value <= 1
@@ -115,7 +119,7 @@ def apply_corrections(
         last = corrections[end - 1]
         if last.redraw and last.frame in positions:
             labels = EditedMaps(objects.labels)
-            shot = ShotRedrawer(read_frames, times, positions[last.frame], edited, labels, threshold)
+            shot = ShotRedrawer(read_frames, times, positions[last.frame], edited, labels, threshold, last.detail)
             ids = {obj.id for obj in objects.objects if last.object_id in (None, obj.id)}
             # Together with the others, SAM 2 would lose an added object that is far from them.
             parts = filter(None, [ids & known_ids, *({added} for added in sorted(ids - known_ids))])

@@ -23,6 +23,7 @@ from isomer.objects.change_model import to_logits
 from isomer.objects.click_regions import find_cells
 from isomer.objects.close_up import CloseUp, Mask, iou
 from isomer.objects.corrected_frame import CorrectedFrame
+from isomer.objects.detail import DetailRefiner
 from isomer.objects.mask_corrector import Probability
 from isomer.objects.redrawing import Redrawer, replace_object
 from isomer.objects.references import Reference, nearest_memories, select_references
@@ -50,6 +51,7 @@ class ShotRedrawer:
         maps: Probability maps of the video times 255; they are changed.
         labels: Label maps of the video; they are changed.
         threshold: Minimum probability of an object.
+        has_detail: Whether the detail network refines the frames without corrections.
     """
 
     def __init__(
@@ -60,7 +62,9 @@ class ShotRedrawer:
         maps: EditedMaps,
         labels: EditedMaps,
         threshold: float,
+        has_detail: bool,
     ) -> None:
+        self._add_detail = DetailRefiner(_SIZE // 2 if has_detail else 0, "float")
         self._read_frames, self._maps, self._labels, self._threshold = read_frames, maps, labels, threshold
         self._positions = {frame.index: n for n, frame in enumerate(times)}
         self._ids: list[int] = []  # of the objects that are being redrawn
@@ -104,7 +108,9 @@ class ShotRedrawer:
             )
             report(len(maps), len(keys))
         nearest = np.full_like(self._labels[keys[0]], min(ids))
-        for position, probability in self._interpolate(maps):
+        for frame, rough in self._interpolate(maps):
+            position = self._positions[frame.index]
+            probability = rough if position in corrected else self._add_detail(frame.image, rough)
             # Pixels get the ID of the nearest object that was there, or in the frame before if there was none.
             labels = self._labels[position] * np.isin(self._labels[position], self._ids)
             nearest = extend_labels(labels) if labels.any() else nearest
@@ -190,8 +196,8 @@ class ShotRedrawer:
                 if start in corrected:
                     redraw.skip(start, corrected[start] > 0)
 
-    def _interpolate(self, keys: Mapping[int, NDArray[np.uint8]]) -> Iterator[tuple[int, Probability]]:
-        """Yield the map of each frame with its position, from those of the key frames times 255."""
+    def _interpolate(self, keys: Mapping[int, NDArray[np.uint8]]) -> Iterator[tuple[Frame, Probability]]:
+        """Yield each frame with its map, from those of the key frames times 255."""
         matcher, before = KeyFrameMatcher(_SIZE), np.empty(0, np.float32)
         between: list[Frame] = []
         for position, frame in self._read(self._shot):
@@ -200,9 +206,8 @@ class ShotRedrawer:
                 continue
             after = probability_from_uint8(keys[position])
             if interval := matcher(between, frame, starts_shot=False):
-                for other, probability in interpolate(before, after, interval.between):
-                    yield self._positions[other.index], probability
-            yield position, after
+                yield from interpolate(before, after, interval.between)
+            yield frame, after
             before, between = after, []
 
     def _read(self, positions: Collection[int]) -> Iterator[tuple[int, Frame]]:

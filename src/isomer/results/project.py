@@ -183,7 +183,7 @@ def _has_unknown_keys(content: dict[str, Any], known: dict[str, Any]) -> bool:
     pairs = [(content, known)]
     for name in ("objects", "corrections"):
         pairs += zip(content[name], known[name], strict=True)
-    return any(entries.keys() - known_entries.keys() - {"redraw"} for entries, known_entries in pairs)
+    return any(entries.keys() - known_entries.keys() - {"redraw", "detail"} for entries, known_entries in pairs)
 
 
 def _format_value(value: Any) -> str:

@@ -1,4 +1,4 @@
-"""Converts the detail network to the files that `isomer.segment.detail` runs; `isomer.training.detail` ends with it."""
+"""Converts the detail network to the files that `isomer.objects.detail` runs; `isomer.training.detail` ends with it."""
 
 from __future__ import annotations
 

@@ -16,6 +16,7 @@ from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.reading.sampling import chain_frames
+from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
@@ -23,7 +24,6 @@ from isomer.runtime import create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
-from isomer.segment.detail import DetailRefiner
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.first_pass import FirstPass
 from isomer.segment.fork_guard import check_process
@@ -88,7 +88,7 @@ class Segmenter:
         )
         self._runner = BatchRunner(self._backend, batch, preset.views)
         self._compute_appearance = load_appearance_network() if preset.passes > 1 else None
-        self._add_detail = DetailRefiner(preset.detail, preset.precision, backend)
+        self._refiner = DetailRefiner(preset.detail, preset.precision, backend)
         self._preset = preset
         self._edges = edges
         self._window = None if crop is None else parse_crop(str(crop))
@@ -139,7 +139,7 @@ class Segmenter:
         if self._window is not None:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
-        self._add_detail.warm_up()
+        self._refiner.warm_up()
 
     def _open_passes(self, frames: Frames) -> list[Iterator[Frame]]:
         """Return the frames of each pass."""
@@ -198,6 +198,9 @@ class Segmenter:
                 yield from predictions
             else:
                 yield from (restore_prediction(prediction, self._window) for prediction in predictions)
+
+    def _add_detail(self, rough: Prediction) -> Prediction:
+        return rough._replace(probability=self._refiner(rough.frame.image, rough.probability))
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
         needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1

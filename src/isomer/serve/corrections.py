@@ -50,7 +50,7 @@ async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]
     """Return the correction in a request, as `Correction.from_dict` takes it."""
     content = await receive_bytes(request, _MAX_BYTES, limits.upload_seconds)
     try:
-        return CorrectionRequest.model_validate_json(content).model_dump(mode="json", exclude_defaults=True)
+        correction = CorrectionRequest.model_validate_json(content)
     except ValidationError as error:
         first = error.errors()[0]
         if first["type"] == "json_invalid":
@@ -59,3 +59,4 @@ async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]
         where = ".".join(map(str, first["loc"])) or "correction"
         detail = f"{where}: {reword_pydantic(first['msg'])}"
         raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, detail) from error
+    return correction.model_dump(mode="json", exclude_defaults=True) | ({"detail": True} if correction.redraw else {})

@@ -12,14 +12,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
-from isomer.media import Frame
 from isomer.media.images.resize import downscale, network_size
 from isomer.objects.change_model import to_logits, to_probability
 from isomer.objects.close_up import touched_regions
+from isomer.objects.mask_corrector import Probability
 from isomer.options import Window
 from isomer.runtime.bundled import Runtime, load_network
 from isomer.runtime.machine import usable_cores
-from isomer.segment.key_frames import Prediction
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
 _MARGIN = 0.15  # space around an object, as a fraction of its longer side
@@ -47,11 +46,10 @@ class DetailRefiner:
         precision = "float" if backend == "torch" else precision
         self._network = load_network("detail", "adding detail", runtime, threads, precision=precision) if size else None
 
-    def __call__(self, prediction: Prediction) -> Prediction:
-        """Return the prediction with a refined map, in which all but the surroundings of objects stays as it is."""
+    def __call__(self, image: NDArray[np.uint8], rough: Probability) -> Probability:
+        """Return the refined map of an RGB image; all but the surroundings of its objects stays as it is."""
         if self._network is None:
-            return prediction
-        image, rough = prediction.frame.image, prediction.probability
+            return rough
         height, width = image.shape[:2]
         columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
         refined, size = resize_map(rough, rows, columns), (self._side, self._side)
@@ -62,14 +60,14 @@ class DetailRefiner:
             logits = self._network({"image": close_up[None], "rough": resize_map(part, *size)[None]})[0][0]
             logits = _combine(logits, resize_map(part, *logits.shape))
             part[:] = to_probability(resize_map(logits, *part.shape))
-        return prediction._replace(probability=refined)
+        return refined
 
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
-        self(Prediction(Frame(0, np.zeros((1, 1, 3), np.uint8), 0.0, ""), np.ones((1, 1), np.float32), None))
+        self(np.zeros((1, 1, 3), np.uint8), np.ones((1, 1), np.float32))
 
 
-def _combine(logits: NDArray[np.float32], rough: NDArray[np.float32]) -> NDArray[np.float32]:
+def _combine(logits: NDArray[np.float32], rough: Probability) -> NDArray[np.float32]:
     """Return the network's logits with the evidence of the rough map, and without regions that it does not touch."""
     combined = logits + _ROUGH_WEIGHT * to_logits(rough) + _BIAS
     is_speck = (combined > _FAINT) & ~touched_regions(combined > _FAINT, rough >= 0.5)
