@@ -79,7 +79,7 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     with monkeypatch.context() as patch:
         patch.delattr("isomer.runtime.sam2.Sam2.encode")
         np.testing.assert_array_equal(read_maps(project), redrawn)
-        correct(project, "--remove", "0.83,0.42@0")
+        correct(project, "--remove", "0.81,0.45@2")  # in the first frame SAM 2 loses a part of this box
         clicked = read_maps(project)
     assert_shows(clicked, 1)
 
