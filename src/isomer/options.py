@@ -198,7 +198,7 @@ class SegmenterOptions(OptionGroup):
     ahead: int = option(2, "frames that each stage prepares in advance; 0 saves memory", minimum=0)
     detail: int | None = option(
         None,
-        "find limbs and outlines on close-ups of N x N pixels; 0 is faster",
+        "find limbs and outlines on close-ups of N x N pixels; 0 turns it off",
         kind=int,
         minimum=0,
         maximum=1024,
@@ -212,7 +212,7 @@ class SegmenterOptions(OptionGroup):
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
         values = replace(QUALITY_PRESETS[self.quality], **given)
         if self.detail is None and values.model != QualityPreset.model:
-            return replace(values, detail=0)  # who compares or trains networks needs their own maps
+            return replace(values, detail=0)  # so that an evaluation measures that model alone
         return values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:

@@ -41,6 +41,7 @@ _SAVE_EVERY = 100  # steps
 
 def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path) -> DetailNetwork:
     """Train and return the moving average of the network, which is written with the state of the training."""
+    # The fastest layout for convolutions; PyTorch's stub lacks the argument.
     network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
     rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
     groups = [{"params": list(network.blocks.parameters())}, {"params": rest}]
