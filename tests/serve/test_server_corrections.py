@@ -270,3 +270,22 @@ def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
     after = masks(client, job)
     assert 0 < np.not_equal(before, after).sum() < np.count_nonzero(after)
     assert len(decoded(client.get(f"{address}/preview").content)) == 3
+
+
+@pytest.mark.parametrize(
+    "sent",
+    [
+        {"add": [[0.5, 0.5]], "number": 2},
+        {"box": [0.1, 0.1, 0.5, 0.5]},
+        {"redraw": True},
+        {"redraw": True, "detail": False},
+    ],
+)
+def test_a_listed_correction_can_be_sent_again(start: Start, clip: Path, sent: dict) -> None:
+    client = start(stand_ins.quick)
+    address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
+    client.post(f"{address}/corrections", json={"frame": 1} | sent)
+    [listed] = client.get(address).json()["corrections"]
+    assert sent.items() <= listed.items()
+    assert client.post(f"{address}/corrections", json=listed).status_code == 201
+    assert client.get(address).json()["corrections"] == [listed, listed]

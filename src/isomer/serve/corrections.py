@@ -34,6 +34,7 @@ class CorrectionRequest(BaseModel):
         None, description="ID of the object (default: the nearest)"
     )
     redraw: bool = Field(False, description="then let SAM 2 redraw the object in the whole shot: accurate, slow")
+    detail: bool = Field(True, description="let the detail network refine what SAM 2 redraws")
 
     @model_validator(mode="after")
     def _check_content(self) -> CorrectionRequest:
@@ -59,4 +60,5 @@ async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]
         where = ".".join(map(str, first["loc"])) or "correction"
         detail = f"{where}: {reword_pydantic(first['msg'])}"
         raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, detail) from error
-    return correction.model_dump(mode="json", exclude_defaults=True) | ({"detail": True} if correction.redraw else {})
+    always = {"detail": correction.detail} if correction.redraw else {}  # a stored redrawing without the key has none
+    return correction.model_dump(mode="json", exclude_defaults=True) | always
