@@ -23,8 +23,12 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
-_EARLIER_BEST: dict[str, object] = {"views": 2, "passes": 2, "precision": "float"}
-"""The same for the quality `best`."""
+_EARLIER_PRESETS: list[tuple[str, dict[str, object]]] = [
+    ("default", {"size": 384}),
+    ("best", {"key_interval": 2}),
+    ("best", {"views": 2, "passes": 2, "precision": "float"}),
+]
+"""The same for single qualities."""
 
 
 def output_settings(options: VideoOptions, group: type[OptionGroup], without: Collection[str]) -> dict[str, Any]:
@@ -59,9 +63,9 @@ def resume_options(
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
     if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
         earlier["detail"] = 0
-    if options.quality == "best":
-        unset = {name: value for name, value in _EARLIER_BEST.items() if getattr(options, name) is None}
-        if unset.items() <= settings.items():
+    for quality, values in _EARLIER_PRESETS:
+        unset = {name: value for name, value in values.items() if getattr(options, name) is None}
+        if options.quality == quality and unset.items() <= settings.items():
             earlier |= unset
     return replace(options, **earlier)
 

@@ -91,7 +91,8 @@ def test_maps_of_other_networks_are_only_refined_on_request(given):
 def test_an_unfinished_run_goes_on_as_it_began(quality, tmp_path):
     options = VideoOptions(quality=quality)
     today = options.as_dict(SegmenterOptions)
-    earlier = {name: value for name, value in today.items() if name != "detail"}
-    for stored in today, earlier, earlier | {"detail": 0}:
+    dense = today | {"default": {"size": 384}, "best": {"key_interval": 2}}.get(quality, {})
+    earlier = {name: value for name, value in dense.items() if name != "detail"}
+    for stored in today, dense, earlier, earlier | {"detail": 0}:
         resumed = resume_options(options, stored, tmp_path, BATCH_MANIFEST)
         assert resumed.as_dict(SegmenterOptions) == {"detail": 0} | stored

@@ -5,8 +5,6 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from isomer.media import Frame
-from isomer.segment.key_frames import Prediction
 from isomer.segment.main_object import keep_main_object
 
 MAIN = np.s_[20:60, 20:60]
@@ -26,15 +24,13 @@ def test_uncertain_small_regions_far_from_the_main_object_are_left_out(
 ) -> None:
     probability = np.zeros((80, 140), np.float32)
     probability[MAIN], probability[other] = 0.9, value
-    frame = Frame(0, np.zeros((80, 140, 3), np.uint8), 0.0, "00000")
-    [(_, kept, _)] = keep_main_object([Prediction(frame, probability, None)])
+    kept = keep_main_object(probability)
     assert (kept[MAIN] == probability[MAIN]).all()
     assert (kept[other] >= 0.5).all() == is_kept
     assert (kept[other] >= 0.5).any() == is_kept
 
 
 def test_an_empty_map_stays_as_it_is() -> None:
-    frame = Frame(0, np.zeros((8, 8, 3), np.uint8), 0.0, "00000")
     probability = np.full((8, 8), 0.3, np.float32)
-    [(_, kept, _)] = keep_main_object([Prediction(frame, probability, None)])
+    kept = keep_main_object(probability)
     assert (kept == probability).all()

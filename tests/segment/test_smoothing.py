@@ -23,6 +23,8 @@ SHAPE = (40, 60)
 
 class Key(NamedTuple):
     interval: KeyFrameInterval | None
+    to_next: Correspondence | None = None
+    frame: object = None
 
 
 def link(x: float = 0.0, trust: float = 1.0, grid: int = 1) -> Correspondence:
@@ -84,17 +86,17 @@ def test_no_key_frame_is_held_while_the_one_after_the_next_is_awaited() -> None:
     """Key frames bring along the frames between, which fill the memory where they are large."""
 
     class Held:
-        interval = span(link(), link())
+        pass
 
     held: list[weakref.ref[Held]] = []
     alive: list[list[bool]] = []
 
-    def keys() -> Iterator[tuple[Held, NDArray[np.float32]]]:
+    def keys() -> Iterator[tuple[Key, NDArray[np.float32]]]:
         for _ in range(4):
             alive.append([one() is not None for one in held])
             key = Held()
             held.append(weakref.ref(key))
-            yield key, constant(0.5)
+            yield Key(span(link(), link()), frame=key), constant(0.5)
             del key
 
     for key, _ in smooth(keys(), 1):

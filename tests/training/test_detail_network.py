@@ -26,8 +26,14 @@ def iou(one, other):
 def test_samples_have_exact_masks_and_rough_maps():
     sampler, rng = create_sampler(), np.random.default_rng(0)
     samples = [sampler(rng, 96) for _ in range(60)]
-    assert np.median([iou(image[..., 0], mask) for image, mask, _ in samples]) > 0.9
-    assert 0.7 < np.median([iou(rough, mask) for _, mask, rough in samples]) < 0.95
+    assert np.median([iou(image[..., 0], mask) for image, mask, *_ in samples]) > 0.9
+    assert 0.7 < np.median([iou(rough, mask) for _, mask, rough, _ in samples]) < 0.95
+
+
+def test_simulated_motion_shows_on_the_object():
+    sampler, rng = create_sampler(), np.random.default_rng(0)
+    samples = [sampler(rng, 96) for _ in range(30)]
+    assert np.median([cues[mask > 127, 1].mean() - cues[mask < 128, 1].mean() for _, mask, _, cues in samples]) > 10
 
 
 def test_the_rough_map_of_an_image_shows_its_object():

@@ -15,7 +15,7 @@ from importlib import metadata
 from importlib.util import find_spec
 from itertools import cycle, islice, pairwise
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from isomer.benchmark.parts import part_timer
 from isomer.errors import InputError
 from isomer.flow import create_flow, flow_to_image, select_key_frames
-from isomer.flow.correspondence import KeyFrameInterval, KeyFrameMatcher
+from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
 from isomer.flow.warp import resize_map
 from isomer.media import OUTPUT_FORMATS, Frame, SegmentedFrame, open_frames, open_output
@@ -36,6 +36,7 @@ from isomer.options import SegmenterOptions
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
 from isomer.segment.edges.stream import refine_edges
+from isomer.segment.key_frames import KeyFrame
 from isomer.segment.segmenter import Segmenter
 from isomer.segment.smoothing import smooth
 from isomer.segment.video import segment_video
@@ -163,12 +164,6 @@ def percentiles(times: Sequence[float]) -> dict[str, float]:
     return {"median": round(float(median), 3), "p95": round(float(p95), 3)}
 
 
-class _KeyFrame(NamedTuple):
-    """A key frame as `smooth` expects it."""
-
-    interval: KeyFrameInterval | None
-
-
 class _Run:
     """Measures one configuration; creating it includes the warm-up."""
 
@@ -186,7 +181,11 @@ class _Run:
             flops = count_flops(network, self._size)
         self._flow = create_flow(values.flow) if isinstance(values.flow, str) else values.flow
         frames = select_key_frames(
-            open_frames(video), self._flow, configuration.max_step, key_interval=values.key_interval
+            open_frames(video),
+            self._flow,
+            configuration.max_step,
+            key_interval=values.key_interval,
+            is_sparse=values.detail > 0,
         )
         key_share = float(np.mean([bool(frame.flows) for frame in frames]))
         self.result = Measurement(configuration, self._size, parameters, flops, key_share)
@@ -216,7 +215,8 @@ class _Run:
         self._time(
             "interpolation", lambda: list(interpolate(maps[0], maps[0], [matcher.between(source, 0.5, *gray_images)]))
         )
-        refined = self._time("detail", partial(self._add_detail, source.image, maps[0]))
+        neighbors = [matcher.link(*gray_images)] * 2
+        refined = self._time("detail", partial(self._add_detail, source.image, maps[0], neighbors))
         probability = self._time("upsample", partial(resize_map, refined, *source.image.shape[:2]))
         segmented_frames = [
             (SegmentedFrame.from_frame(frame, probability), flow)
@@ -231,7 +231,7 @@ class _Run:
         if not weight:
             return
         matcher = KeyFrameMatcher(self.result.configuration.preset_values.size)
-        key_frames = [_KeyFrame(matcher([], frame, starts_shot=frame is source)) for frame in (source, target)]
+        key_frames = [KeyFrame(frame, None, matcher([], frame, frame is source), []) for frame in (source, target)]
         for _ in smooth([(key_frame, probability) for key_frame in key_frames], weight):  # each has one neighbor
             pass
 

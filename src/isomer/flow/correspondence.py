@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, count
 from typing import NamedTuple
 
 import cv2
@@ -30,10 +31,12 @@ class Correspondence(NamedTuple):
     Attributes:
         flow: Flow, float32 [h, w, 2] in pixels of its own grid.
         confidence: Reliability of the flow, float32 [h, w] in [0, 1].
+        images: The frame and the other one in gray, uint8 [h, w].
     """
 
     flow: Flow
     confidence: NDArray[np.float32]
+    images: tuple[NDArray[np.uint8], ...] = ()
 
 
 class IntermediateFrame(NamedTuple):
@@ -90,8 +93,16 @@ class KeyFrameMatcher:
         self._previous = after
         if before is None or starts_shot:
             return None
-        between = [self.between(frame, i / (len(frames) + 1), before, after) for i, frame in enumerate(frames, 1)]
-        return KeyFrameInterval(self.link(before, after), self.link(after, before), between)
+        grays = [before, *map(self.gray, frames), after]
+        *to_before, backward = self._chain(grays)
+        *to_after, forward = self._chain(grays[::-1])
+        positions = (i / (len(frames) + 1) for i in count(1))
+        between = map(IntermediateFrame, frames, positions, to_before, reversed(to_after))
+        return KeyFrameInterval(forward, backward, list(between))
+
+    def _chain(self, grays: Sequence[NDArray[np.uint8]]) -> Iterator[Correspondence]:
+        """Yield the correspondences of all later images to the first, step by step: long jumps lose fast objects."""
+        return accumulate(map(self.link, grays[1:], grays), _join)
 
     def between(
         self, frame: Frame, position: float, before: NDArray[np.uint8], after: NDArray[np.uint8]
@@ -108,4 +119,10 @@ class KeyFrameMatcher:
         """Return the correspondence from one `gray` image to another one of the same size."""
         flow = self._dis.estimate_gray(image, other)
         difference = cv2.blur(cv2.absdiff(image, warp_backward(other, flow)), (3, 3))
-        return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False))
+        return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
+
+
+def _join(rest: Correspondence, step: Correspondence) -> Correspondence:
+    """Return the correspondence of a step to a frame, and of the rest of the way from there."""
+    flow, confidence = (warp_backward(values, step.flow) for values in (rest.flow, rest.confidence))
+    return Correspondence(step.flow + flow, step.confidence * confidence, (step.images[0], rest.images[1]))

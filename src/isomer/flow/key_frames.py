@@ -63,6 +63,7 @@ def select_key_frames(
     *,
     both: bool = False,
     key_interval: int = 1,
+    is_sparse: bool = False,
 ) -> Iterator[FrameMotion]:
     """Yield all frames, key frames with their flow.
 
@@ -79,9 +80,11 @@ def select_key_frames(
         max_step: Largest temporal step, in frames; above 16 it counts as 16.
         both: Whether to estimate the flow to an earlier frame too; at the ends of a shot the same flow is used twice.
         key_interval: Largest distance between key frames; 1 makes all frames key frames.
+        is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
+    max_motion = 2 * _MAX_MOTION if is_sparse else _MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
-        yield from _process_shot((item[1:] for item in shot), estimator, max_step, both, key_interval)
+        yield from _process_shot((item[1:] for item in shot), estimator, max_step, both, key_interval, max_motion)
 
 
 def frames_with_flow(
@@ -113,7 +116,12 @@ def _compute_histogram(image: NDArray[np.uint8]) -> NDArray[np.float32]:
 
 
 def _process_shot(
-    frames: Iterator[tuple[int, Frame]], estimator: FlowEstimator, max_step: int, both: bool, key_interval: int
+    frames: Iterator[tuple[int, Frame]],
+    estimator: FlowEstimator,
+    max_step: int,
+    both: bool,
+    key_interval: int,
+    max_motion: float,
 ) -> Iterator[FrameMotion]:
     """Yield the frames of one shot, given with their position in the video."""
     key_interval, max_step = min(key_interval, ANCHOR_INTERVAL), min(max_step, _MAX_STEP)
@@ -140,7 +148,7 @@ def _process_shot(
             step = min(2 * step, max_step)
         elif motion > _FAST:
             step = max(step // 2, 1)
-        max_distance = int(_MAX_MOTION * steps[0] / max(motion, 1e-9))
+        max_distance = int(max_motion * steps[0] / max(motion, 1e-9))
         to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
         to_next_key = max(min(max_distance, key_interval, to_anchor, len(upcoming) - 1), 1)
         for offset in range(to_next_key):

@@ -25,7 +25,7 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
         other: Image or map of the other frame; its border pixels continue outside.
         flow: Flow from this frame to the other one, float32 [h, w, 2], in pixels.
     """
-    coordinates = flow + _pixel_grid(*flow.shape[:2])
+    coordinates = flow + pixel_grid(*flow.shape[:2])
     no_map: Any = None  # OpenCV's stubs do not know that the second map may be None
     if max(*other.shape, *flow.shape) > MAX_REMAP_SIDE:
         column, row = (np.rint(axis).astype(np.int32) for axis in cv2.split(coordinates))
@@ -50,6 +50,6 @@ def place_map(values: NDArray[np.float32], window: Window, size: tuple[int, ...]
 
 
 @lru_cache(maxsize=4)
-def _pixel_grid(height: int, width: int) -> NDArray[np.float32]:
+def pixel_grid(height: int, width: int) -> NDArray[np.float32]:
     """Return the (x, y) coordinates of all pixels, float32 [height, width, 2]."""
     return np.stack(np.meshgrid(np.arange(width), np.arange(height)), -1).astype(np.float32)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import pairwise
 
+import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
@@ -14,10 +15,12 @@ _CHANNELS = (16, 24, 40, 112, 192)  # of their outputs
 _WIDTHS = (8, 24, 48, 64, 96)  # channels of the decoder at these strides
 _FROZEN = 4  # first blocks of the encoder; their gradients would take half of the time of a training
 _GUIDE = 16  # channels that describe the rough map, at stride 4
+_CUES = 4  # see `isomer.flow.motion_cues`
+_MOTION = (16, 32, 48, 64)  # channels that describe them, at strides 4 to 32
 
 
 class DetailNetwork(nn.Module):
-    """A U-Net on EfficientNet-Lite0. The rough map says which object is meant, the image where it ends."""
+    """A U-Net on EfficientNet-Lite0. The rough map says which object is meant, image and motion where it ends."""
 
     def __init__(self, encoder: EfficientNetLite0) -> None:
         super().__init__()
@@ -26,23 +29,48 @@ class DetailNetwork(nn.Module):
         for block in self.blocks:
             block.get_submodule("depthwise").requires_grad_(False)  # few weights, whose gradients are slow
         self.guide = nn.Conv2d(1, _GUIDE, 6, 4, 1)
-        self.to_encoder = nn.Conv2d(_GUIDE, _CHANNELS[2], 4, 2, 1, bias=False)
-        nn.init.zeros_(self.to_encoder.weight)  # the encoder starts as it was trained
+        self.to_encoder = _zero(nn.Conv2d(_GUIDE, _CHANNELS[2], 4, 2, 1, bias=False))
+        self.cues = nn.Sequential(nn.Conv2d(_CUES, _GUIDE, 4, 2, 1, bias=False), nn.BatchNorm2d(_GUIDE))
+        self.texture = nn.Conv2d(_CHANNELS[1], _GUIDE, 1)  # where there is none, motion does not show
+        self.motion = nn.ModuleList([_convolution(2 * _GUIDE, _MOTION[0], 3)])
+        self.motion.extend(_convolution(fine, coarse, 3, 2) for fine, coarse in pairwise(_MOTION))
+        self.motion_to_encoder = _zero(nn.Conv2d(_MOTION[1], _CHANNELS[2], 1, bias=False))
+        self.motion_to_decoder = nn.ModuleList(
+            _zero(nn.Conv2d(*channels, 1, bias=False)) for channels in zip(_MOTION, _WIDTHS[1:], strict=True)
+        )
         self.to_decoder = nn.ModuleList(nn.Conv2d(_GUIDE, width, 1) for width in _WIDTHS[1:])
         self.lateral = nn.ModuleList(map(_convolution, _CHANNELS, _WIDTHS))
         self.narrow = nn.ModuleList(_convolution(coarse, fine) for fine, coarse in pairwise(_WIDTHS))
         self.mix = nn.ModuleList(_convolution(width, width, 3) for width in _WIDTHS)
         self.output = nn.Conv2d(_WIDTHS[0], 1, 3, padding=1)
 
-    def forward(self, image: Tensor, rough: Tensor) -> Tensor:
+    def forward(self, image: Tensor, rough: Tensor, cues: Tensor) -> Tensor:
         """Return logits [B, H / 2, W / 2] for RGB images, uint8 [B, H, W, 3], and probabilities [B, H, W].
 
-        H and W are multiples of 32.
+        H and W are multiples of 32. The motion cues are uint8 [B, H / 2, W / 2, 4].
         """
         guide = F.relu(self.guide(4 * rough[:, None] - 2))
-        maps = [lateral(x) for lateral, x in zip(self.lateral, self._encode(image, guide), strict=True)]
-        for level, to_decoder in enumerate(self.to_decoder):
-            maps[level + 1] = maps[level + 1] + to_decoder(F.avg_pool2d(guide, 2**level) if level else guide)
+        outputs = [F.relu6(self.stem((image.permute(0, 3, 1, 2).float() - 127) / 128))]
+        for block in self.blocks[:_FROZEN]:
+            outputs.append(block(outputs[-1]))
+        motion = self._encode_motion(cues, guide, outputs[1 + _LAST_BLOCKS[1]])
+        outputs[-1] = outputs[-1] + self.to_encoder(guide) + self.motion_to_encoder(motion[1])
+        for block in self.blocks[_FROZEN:]:
+            outputs.append(block(outputs[-1]))
+        maps = [lateral(outputs[1 + last]) for lateral, last in zip(self.lateral, _LAST_BLOCKS, strict=True)]
+        for level, x in enumerate(motion):
+            pooled = F.avg_pool2d(guide, 2**level) if level else guide
+            maps[level + 1] = maps[level + 1] + self.to_decoder[level](pooled) + self.motion_to_decoder[level](x)
+        return self._decode(maps)
+
+    def _encode_motion(self, cues: Tensor, guide: Tensor, features: Tensor) -> list[Tensor]:
+        x = self.cues(cues.permute(0, 3, 1, 2).float() / 128) + 0.05 * self.texture(features)
+        maps = [torch.cat([F.relu(x), guide], 1)]
+        for layer in self.motion:
+            maps.append(F.relu(layer(maps[-1])))
+        return maps[1:]
+
+    def _decode(self, maps: list[Tensor]) -> Tensor:
         x = F.relu(self.mix[-1](F.relu(maps[-1])))
         for level in (3, 2, 1, 0):
             x = maps[level] + F.interpolate(self.narrow[level](x), scale_factor=2, mode="bilinear")
@@ -50,15 +78,12 @@ class DetailNetwork(nn.Module):
         logits: Tensor = self.output(x)[:, 0]
         return logits
 
-    def _encode(self, image: Tensor, guide: Tensor) -> list[Tensor]:
-        x = F.relu6(self.stem((image.permute(0, 3, 1, 2).float() - 127) / 128))
-        maps = []
-        for index, block in enumerate(self.blocks):
-            x = block(x + self.to_encoder(guide) if index == _FROZEN else x)
-            if index in _LAST_BLOCKS:
-                maps.append(x)
-        return maps
+
+def _convolution(inputs: int, outputs: int, kernel: int = 1, stride: int = 1) -> nn.Module:
+    return nn.Sequential(nn.Conv2d(inputs, outputs, kernel, stride, kernel // 2, bias=False), nn.BatchNorm2d(outputs))
 
 
-def _convolution(inputs: int, outputs: int, kernel: int = 1) -> nn.Module:
-    return nn.Sequential(nn.Conv2d(inputs, outputs, kernel, padding=kernel // 2, bias=False), nn.BatchNorm2d(outputs))
+def _zero(layer: nn.Conv2d) -> nn.Conv2d:
+    """Return the layer with weights of 0, so that the layers that it feeds start as they were trained."""
+    nn.init.zeros_(layer.weight)
+    return layer

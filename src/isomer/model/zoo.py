@@ -37,19 +37,17 @@ def model_card(name: str) -> str:
     """Return the card of a model in Markdown: training data, config, scores, limits, license.
 
     Args:
-        name: One of `list_models()` with weights in the package, or the path of a `.safetensors` file of Isomer.
+        name: A network with weights in the package, also `detail` or `sam2`, or a `.safetensors` file of Isomer.
 
     Raises:
         InputError: The name is unknown or has no weights in the package, or the file has no card.
     """
     if weights.is_path(name):
         return read_card(Path(name))
-    if name not in _MODELS:
-        raise InputError(_unknown(name))
-    card = weights.BUNDLED_WEIGHTS / f"{name}.md"
-    if not card.is_file():
-        raise InputError(_no_weights(name))
-    return card.read_text(encoding="utf-8")
+    cards = {card.stem: card for card in weights.BUNDLED_WEIGHTS.glob("*.md")}
+    if name not in cards:
+        raise InputError(_no_weights(name) if name in _MODELS else _unknown(name))
+    return cards[name].read_text(encoding="utf-8")
 
 
 def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: FusionName | None = None) -> Isomer:

@@ -1,16 +1,19 @@
 """Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object.
 
-Each frame is processed on its own, so the result does not depend on where a stream begins.
+No result depends on that of an earlier frame, so it does not matter where a stream begins.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow.correspondence import Correspondence
+from isomer.flow.motion_cues import CUES, compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.media.images.resize import downscale, network_size
 from isomer.objects.change_model import to_logits, to_probability
@@ -46,8 +49,13 @@ class DetailRefiner:
         precision = "float" if backend == "torch" else precision
         self._network = load_network("detail", "adding detail", runtime, threads, precision=precision) if size else None
 
-    def __call__(self, image: NDArray[np.uint8], rough: Probability) -> Probability:
-        """Return the refined map of an RGB image; all but the surroundings of its objects stays as it is."""
+    def __call__(
+        self, image: NDArray[np.uint8], rough: Probability, neighbors: Sequence[Correspondence] = ()
+    ) -> Probability:
+        """Return the refined map of an RGB image; all but the surroundings of its objects stays as it is.
+
+        The correspondences to neighboring frames show the network what moves.
+        """
         if self._network is None:
             return rough
         height, width = image.shape[:2]
@@ -57,7 +65,13 @@ class DetailRefiner:
             window = _to_window(box, refined.shape)
             rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
             close_up, part = downscale(image[_to_window(rounded, (height, width))], size), refined[window]
-            logits = self._network({"image": close_up[None], "rough": resize_map(part, *size)[None]})[0][0]
+            cues = _crop_cues(neighbors, rough, rounded, self._side // 2)
+            inputs: dict[str, NDArray[Any]] = {
+                "image": close_up[None],
+                "rough": resize_map(part, *size)[None],
+                "cues": cues[None],
+            }
+            logits = self._network(inputs)[0][0]
             logits = _combine(logits, resize_map(part, *logits.shape))
             part[:] = to_probability(resize_map(logits, *part.shape))
         return refined
@@ -65,6 +79,15 @@ class DetailRefiner:
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
         self(np.zeros((1, 1, 3), np.uint8), np.ones((1, 1), np.float32))
+
+
+def _crop_cues(
+    neighbors: Sequence[Correspondence], rough: Probability, box: NDArray[np.float64], side: int
+) -> NDArray[np.uint8]:
+    if not neighbors:
+        return np.zeros((side, side, CUES), np.uint8)
+    shape = neighbors[0].confidence.shape
+    return downscale(compute_motion_cues(neighbors, resize_map(rough, *shape), _to_window(box, shape)), (side, side))
 
 
 def _combine(logits: NDArray[np.float32], rough: Probability) -> NDArray[np.float32]:

@@ -20,9 +20,11 @@ _FLOAT = [r"(guide|output)[./].*"]  # layers that read or write probabilities, w
 
 def export_detail(network: DetailNetwork, samples: Sequence[dict[str, NDArray[Any]]], folder: Path) -> None:
     """Write `detail.onnx` with float16 weights, and `detail_int8.xml`, calibrated on samples of the inputs."""
-    sizes = {axis: 32 * Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
-    inputs = {"image": torch.zeros(1, 64, 96, 3, dtype=torch.uint8), "rough": torch.zeros(1, 64, 96)}
-    model = export_onnx(network.eval(), inputs, (sizes, sizes), "logits").model_proto
+    cells = {axis: Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
+    whole, half = ({axis: stride * count for axis, count in cells.items()} for stride in (32, 16))
+    image, cues = torch.zeros(1, 64, 96, 3, dtype=torch.uint8), torch.zeros(1, 32, 48, 4, dtype=torch.uint8)
+    inputs = {"image": image, "rough": torch.zeros(1, 64, 96), "cues": cues}
+    model = export_onnx(network.eval(), inputs, (whole, whole, half), "logits").model_proto
     store_as_float16(model)
     write_onnx(model, folder / "detail.onnx")
     quantized = quantize(fold_constants(core().read_model(folder / "detail.onnx")), samples, _FLOAT)

@@ -36,7 +36,7 @@ class Appearance(NamedTuple):
 
         Logits fade where the flow is unreliable.
         """
-        flow, confidence = correspondence
+        flow, confidence, _ = correspondence
         height, width = self.logits.shape
         moved = warp_backward(self.logits, _resize_flow(flow, height, width))
         return Appearance(

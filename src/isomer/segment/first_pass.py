@@ -18,7 +18,7 @@ from isomer.segment.regions import remove_regions
 from isomer.segment.third_pass import ThirdPass
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
-_APPEARANCE_INTERVAL = 4  # frames between two runs of the appearance network, the slowest; the flow carries its results
+_APPEARANCE_INTERVAL = 6  # frames between two runs of the appearance network, the slowest; the flow carries its results
 
 
 class FirstPass:
@@ -44,12 +44,11 @@ class FirstPass:
         self._maps.__exit__(kind, error, trace)
         self._memories.__exit__(kind, error, trace)
 
-    def select_key_frames(self, frames: Iterable[PreparedFrame]) -> Iterator[PreparedFrame]:
-        """Yield the key frames and remember which frames they are."""
+    def record(self, frames: Iterable[PreparedFrame]) -> Iterator[PreparedFrame]:
+        """Yield the frames and remember which are key frames, for `replay`."""
         for prepared in frames:
             self._roles.append((prepared.is_key, prepared.starts_shot))
-            if prepared.is_key:
-                yield prepared
+            yield prepared
 
     def correct(self, key_frames: Iterable[tuple[KeyFrame, Probability]]) -> Iterator[tuple[KeyFrame, Probability]]:
         """Yield the key frames with maps that the appearance network has corrected."""

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
-from isomer.flow.correspondence import KeyFrameInterval, KeyFrameMatcher
+from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
 from isomer.media import Frame
 from isomer.segment.network_input import NetworkInput, PreparedFrame
@@ -26,12 +26,14 @@ class KeyFrame(NamedTuple):
         network_input: Input of the network; None where the probability map is known.
         interval: Intermediate frames since the key frame before; None at the start of a shot.
         flows: Flow to the frame before, of each intermediate frame and of the key frame.
+        to_next: Correspondence to the next key frame of the shot, once `smooth` has waited for that.
     """
 
     frame: Frame
     network_input: NetworkInput | None
     interval: KeyFrameInterval | None
     flows: list[Flow | None]
+    to_next: Correspondence | None = None
 
 
 class Prediction(NamedTuple):
@@ -70,14 +72,21 @@ def group_by_key_frame(
             between.append(frame)
 
 
-def interpolate_frames(key_frames: Iterable[tuple[KeyFrame, Probability]]) -> Iterator[Prediction]:
-    """Yield the probability maps of all frames from those of the key frames."""
+def interpolate_frames(
+    key_frames: Iterable[tuple[KeyFrame, Probability]],
+) -> Iterator[tuple[Prediction, list[Correspondence]]]:
+    """Yield the probability maps of all frames, each with its correspondences to the key frames before and after it."""
     previous = np.empty(0, np.float32)
     for key_frame, probability in key_frames:
         *flows, key_flow = key_frame.flows
+        neighbors = [key_frame.to_next] if key_frame.to_next else []
         if key_frame.interval:
-            between = interpolate(previous, probability, key_frame.interval.between)
-            yield from (Prediction(*item, flow) for item, flow in zip(between, flows, strict=True))
-        yield Prediction(key_frame.frame, probability, key_flow)
+            neighbors.append(key_frame.interval.backward)
+            maps = interpolate(previous, probability, key_frame.interval.between)
+            yield from (
+                (Prediction(*item, flow), [between.to_before, between.to_after])
+                for item, flow, between in zip(maps, flows, key_frame.interval.between, strict=True)
+            )
+        yield Prediction(key_frame.frame, probability, key_flow), neighbors
         previous = probability
         del key_frame  # its frames may be large

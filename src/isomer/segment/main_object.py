@@ -2,16 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from itertools import starmap
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import Flow
-from isomer.media import Frame
-from isomer.segment.key_frames import Prediction, Probability
+from isomer.segment.key_frames import Probability
 from isomer.segment.regions import label_regions, remove_regions
 
 _SMALL = 0.4  # fraction of the largest region's area below which a region is left out
@@ -19,16 +14,12 @@ _DISTANCE = 0.5  # distance from the largest region, in square roots of its area
 _CERTAIN = 0.8  # mean probability from which on a region stays, such as the pilot below a paraglider
 
 
-def keep_main_object(predictions: Iterable[Prediction]) -> Iterator[Prediction]:
-    """Yield the predictions without the regions of other objects.
+def keep_main_object(probability: Probability) -> Probability:
+    """Return the map without the regions of other objects.
 
     Each frame is decided on its own, so the result does not depend on where a stream begins.
     """
-
-    def keep(frame: Frame, probability: Probability, flow: Flow | None) -> Prediction:
-        return Prediction(frame, remove_regions(probability, _find_others(probability)), flow)
-
-    return starmap(keep, predictions)
+    return remove_regions(probability, _find_others(probability))
 
 
 def _find_others(probability: Probability) -> NDArray[np.bool_]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from threading import Lock
 from typing import NamedTuple
 
@@ -12,6 +13,7 @@ from numpy.typing import NDArray
 from isomer.flow import Flow, FlowEstimator, FrameMotion, flow_to_image, select_key_frames
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
+from isomer.options import QualityPreset
 
 
 class NetworkInput(NamedTuple):
@@ -42,25 +44,25 @@ class InputBuilder:
 
     Args:
         estimator: Optical flow; one thread at a time uses it.
-        size: Network input of about size x size pixels.
+        preset: Size of the inputs, number of views and distance of the key frames.
         stride: Number of which width and height are multiples.
-        views: Number of views per frame: 1, 2 or 4.
         max_step: Largest temporal step of the flow.
-        key_interval: Largest distance between key frames.
     """
 
-    def __init__(
-        self, estimator: FlowEstimator, size: int, stride: int, views: int, max_step: int, key_interval: int
-    ) -> None:
+    def __init__(self, estimator: FlowEstimator, preset: QualityPreset, stride: int, max_step: int) -> None:
         self._estimator, self._lock = estimator, Lock()
-        self._size, self._stride, self._views = size, stride, views
-        self._max_step, self._key_interval = max_step, key_interval
+        self._size, self._stride, self._views = preset.size, stride, preset.views
+        self._select_key_frames = partial(
+            select_key_frames,
+            max_step=max_step,
+            both=preset.views > 1,
+            key_interval=preset.key_interval,
+            is_sparse=preset.detail > 0,
+        )
 
     def prepare(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
         """Yield all frames of a video, key frames with their network input."""
-        for motion in select_key_frames(
-            frames, self._estimate, self._max_step, both=self._views > 1, key_interval=self._key_interval
-        ):
+        for motion in self._select_key_frames(frames, self._estimate):
             is_key = bool(motion.flows)
             network_input = self._create_input(motion) if is_key else None
             yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)

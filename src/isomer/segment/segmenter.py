@@ -5,6 +5,8 @@ from __future__ import annotations
 import warnings
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import closing
+from functools import partial
+from itertools import starmap
 from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -12,7 +14,7 @@ from typing import TYPE_CHECKING
 from isomer.errors import InputError
 from isomer.flow import Flow, FlowEstimator, create_flow
 from isomer.flow.backward import BackwardFlow
-from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.reading.sampling import chain_frames
@@ -32,6 +34,7 @@ from isomer.segment.inference import BatchRunner
 from isomer.segment.key_frames import KeyFrame, Prediction, Probability, group_by_key_frame, interpolate_frames
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
+from isomer.segment.parking import FrameParking
 from isomer.segment.prefetch import Stages
 from isomer.segment.smoothing import smooth
 
@@ -83,9 +86,7 @@ class Segmenter:
         preset = options.preset_values
         self._backend = create_backend(preset.model, backend, device, usable_cores() if ahead else 1, preset.precision)
         estimator = create_flow(preset.flow) if isinstance(preset.flow, str) else preset.flow
-        self._inputs = InputBuilder(
-            estimator, preset.size, self._backend.stride, preset.views, max_step, preset.key_interval
-        )
+        self._inputs = InputBuilder(estimator, preset, self._backend.stride, max_step)
         self._runner = BatchRunner(self._backend, batch, preset.views)
         self._compute_appearance = load_appearance_network() if preset.passes > 1 else None
         self._refiner = DetailRefiner(preset.detail, preset.precision, backend)
@@ -174,37 +175,43 @@ class Segmenter:
         first = next(frames)
         is_large = first.image.size > _LARGE_IMAGE
         with Stages(0 if is_large else self._ahead) as stages:
-            frames = stages.prefetch(chain_frames([first], frames), min(self._ahead, 1) if is_large else self._ahead)
+            frames, parking = chain_frames([first], frames), None
             del first
+            if is_large and len(passes) == 1:  # SAM 2 reads close-ups of the frames that wait
+                parking = stages.enter_context(closing(FrameParking(self._preset.size)))
+                frames = map(parking.park, frames)
+            frames = stages.prefetch(frames, min(self._ahead, 1) if is_large else self._ahead)
             if self._compute_appearance is None:
                 key_frames = stages.prefetch(self._group(self._inputs.prepare(frames), needs_flow))
                 maps = self._run(key_frames, stages)
             else:
                 first_pass = stages.enter_context(FirstPass(self._compute_appearance))
                 with Stages(stages.ahead) as first_stages:
-                    selected = first_pass.select_key_frames(self._inputs.prepare(frames))
-                    key_frames = first_stages.prefetch(self._group(selected, needs_flow=False))
+                    recorded = first_pass.record(self._inputs.prepare(frames))
+                    key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
                     first_pass.learn(first_stages.prefetch(self._run(key_frames, first_stages, first_pass)))
                 third_pass = first_pass.prepare_third_pass(passes[1]) if len(passes) == 3 else None
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
                 maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
                 if third_pass:
                     maps = third_pass.redraw(maps, main_only)
-            predictions = interpolate_frames(maps)
-            if main_only:
-                predictions = keep_main_object(predictions)
-            predictions = stages.prefetch(map(self._add_detail, predictions))
+                maps = smooth(maps, weight=0)  # only to link each key frame to the next
+            predictions = stages.prefetch(starmap(partial(self._refine, main_only, parking), interpolate_frames(maps)))
             if self._window is None:
                 yield from predictions
             else:
                 yield from (restore_prediction(prediction, self._window) for prediction in predictions)
 
-    def _add_detail(self, rough: Prediction) -> Prediction:
-        return rough._replace(probability=self._refiner(rough.frame.image, rough.probability))
+    def _refine(
+        self, main_only: bool, parking: FrameParking | None, rough: Prediction, neighbors: Sequence[Correspondence]
+    ) -> Prediction:
+        probability = keep_main_object(rough.probability) if main_only else rough.probability
+        frame = parking.fetch(rough.frame) if parking else rough.frame
+        return Prediction(frame, self._refiner(frame.image, probability, neighbors), rough.flow)
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
         needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1
-        matcher = KeyFrameMatcher(self._preset.size) if needs_matches else None
+        matcher = KeyFrameMatcher(self._preset.size) if needs_matches or self._preset.detail else None
         backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
         return group_by_key_frame(frames, matcher, backward_flow if needs_flow else None)
 

@@ -7,31 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
-from typing import Protocol, TypeVar
 
 import numpy as np
-from numpy.typing import NDArray
 
-from isomer.flow.correspondence import Correspondence, KeyFrameInterval
+from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import resize_map, warp_backward
-
-Probability = NDArray[np.float32]
-
-
-class HasInterval(Protocol):
-    """A key frame with the interval since the key frame before."""
-
-    @property
-    def interval(self) -> KeyFrameInterval | None:
-        """Interval since the key frame before; None at the start of a shot."""
+from isomer.segment.key_frames import KeyFrame, Probability
 
 
-_KeyFrame = TypeVar("_KeyFrame", bound=HasInterval)
-
-
-def smooth(
-    key_frames: Iterable[tuple[_KeyFrame, Probability]], weight: float
-) -> Iterator[tuple[_KeyFrame, Probability]]:
+def smooth(key_frames: Iterable[tuple[KeyFrame, Probability]], weight: float) -> Iterator[tuple[KeyFrame, Probability]]:
     """Yield the key frames with maps that are averaged with those of the key frames before and after in the same shot.
 
     Args:
@@ -39,7 +23,7 @@ def smooth(
         weight: Weight of a neighboring map where the flow has full confidence; the frame's own map has weight 1.
     """
     previous: Probability | None = None
-    current: tuple[_KeyFrame, Probability] | None = None
+    current: tuple[KeyFrame, Probability] | None = None
     for following in chain(key_frames, (None,)):
         if current is not None:
             key_frame, probability = current
@@ -48,6 +32,7 @@ def smooth(
                 neighbors.append((key_frame.interval.backward, previous))
             if following and following[0].interval:
                 neighbors.append((following[0].interval.forward, following[1]))
+                key_frame = key_frame._replace(to_next=following[0].interval.forward)
             yield key_frame, _average(probability, neighbors, weight)
             previous = probability
             del key_frame  # its frames may be large
@@ -57,7 +42,7 @@ def smooth(
 def _average(
     probability: Probability, neighbors: list[tuple[Correspondence, Probability]], weight: float
 ) -> Probability:
-    if not neighbors:
+    if not neighbors or not weight:
         return probability
     # Sum up the neighbors at the resolution of the flow: the result is as good, and takes a third less time.
     shape = neighbors[0][0].confidence.shape

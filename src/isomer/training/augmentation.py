@@ -56,8 +56,8 @@ def warp_flow(
     return np.asarray(vectors, np.float32)
 
 
-def degrade(rng: np.random.Generator, first: Image, second: Image) -> tuple[Image, Image]:
-    """Change light and color of both frames alike, blur them, and add noise and compression to each."""
+def degrade(rng: np.random.Generator, *frames: Image) -> list[Image]:
+    """Change light and color of all frames alike, blur them, and add noise and compression to each."""
     gain, offset, gamma = np.exp(rng.normal(0, 0.15)), rng.normal(0, 12), np.exp(rng.normal(0, 0.2))
     levels = 255 * (np.arange(256) / 255) ** gamma
     tint = np.exp(rng.normal(0, 0.04, 3))
@@ -83,7 +83,7 @@ def degrade(rng: np.random.Generator, first: Image, second: Image) -> tuple[Imag
             result = compress_jpeg(np.asarray(result, np.uint8), quality)
         return np.asarray(result, np.uint8)
 
-    return distort(first), distort(second)
+    return list(map(distort, frames))
 
 
 def compress_jpeg(image: Image, quality: int) -> Image:

@@ -8,17 +8,21 @@ At the end the files for the package are written beside the weights. It needs th
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import torch
 import torch.nn.functional as F
+from numpy.typing import NDArray
 from safetensors.torch import save_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
 from isomer.files import atomic_path
 from isomer.media.images.files import read_image
+from isomer.media.images.resize import downscale
 from isomer.model.detail_network import DetailNetwork
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.zoo import create_model
@@ -29,7 +33,7 @@ from isomer.training.arguments import create_parser, list_images, list_videos
 from isomer.training.detail_samples import CloseUpSampler
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
-from isomer.training.rough_maps import ImagePredictor, predict_video
+from isomer.training.rough_maps import Example, ImagePredictor, predict_video
 
 _BATCH = 8
 _RATES = (6e-5, 1e-3)  # of the encoder and of the rest
@@ -75,9 +79,17 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
 
 def _compute_loss(network: DetailNetwork, sampler: CloseUpSampler, rng: np.random.Generator, side: int) -> Tensor:
     samples = [sampler(rng, side) for _ in range(_BATCH)]
-    image, mask, rough = (torch.from_numpy(np.stack(planes)) for planes in zip(*samples, strict=True))
-    logits = F.interpolate(network(image, rough / 255)[:, None], scale_factor=2, mode="bilinear")
+    mask = torch.from_numpy(np.stack([sample.mask for sample in samples]))
+    logits = network(**{name: torch.from_numpy(values) for name, values in to_inputs(samples).items()})
+    logits = F.interpolate(logits[:, None], scale_factor=2, mode="bilinear")
     return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
+
+
+def to_inputs(samples: Sequence[Example]) -> dict[str, NDArray[Any]]:
+    """Return the inputs of the network for a batch, by name."""
+    images, _, roughs, cues = zip(*samples, strict=True)
+    halved = [downscale(plane, (len(plane) // 2,) * 2) for plane in cues]
+    return {"image": np.stack(images), "rough": np.stack(roughs) / np.float32(255), "cues": np.stack(halved)}
 
 
 def main() -> None:
@@ -92,12 +104,11 @@ def main() -> None:
     images = [predict(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
     # The models were trained on these videos; at small sizes they make about the errors that they make on others.
     weak = Segmenter(size=224, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=288, edges="map")
-    frames = [frame for video in list_videos(arguments) for model in weak for frame in predict_video(video, model)]
+    frames = [frame for video in list_videos(arguments) for model in weak for frame in predict_video(video, model, rng)]
     sampler, encoder = CloseUpSampler(images, frames), create_model("isomer_efficientnet_lite0").backbone_x
     assert isinstance(encoder, EfficientNetLite0)
     network = train(DetailNetwork(encoder), sampler, arguments.steps, arguments.weights)
-    samples = (sampler(rng, _SIDES[-1]) for _ in range(_CALIBRATION))
-    inputs = [{"image": image[None], "rough": rough[None] / np.float32(255)} for image, _, rough in samples]
+    inputs = [to_inputs([sampler(rng, _SIDES[-1])]) for _ in range(_CALIBRATION)]
     export_detail(network, inputs, arguments.weights.parent)
 
 

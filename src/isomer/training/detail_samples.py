@@ -6,19 +6,23 @@ from collections.abc import Sequence
 
 import cv2
 import numpy as np
-from numpy.typing import NDArray
 
+from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.rough_maps import Example
+from isomer.training.simulated_motion import simulate_cues, smooth_noise
 
-_FRAMES = 0.35  # fraction of the samples that are frames of a video
-_CLUTTERED = 0.2  # fraction before another background: most photographs have plain backgrounds
-_BYSTANDER = 0.25  # fraction with another object beside theirs, mostly behind it
-_SHADOW = 0.15  # fraction with a shadow or a reflection
+_FRAMES = 0.4  # fraction of the samples that are frames of a video
+_UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated
+_NO_MOTION = 0.1  # fraction without cues
+_CLUTTERED = 0.25  # fraction of the composed samples before another background: most photographs have plain ones
+_BYSTANDER = 0.35  # fraction with other objects beside theirs, mostly behind it
+_COMPANION = 0.08  # fraction with a second object in the mask
+_SHADOW = 0.25  # fraction with a shadow or a reflection
 _OCCLUDED = 0.12  # fraction with poles or twigs in front
 _MIN_IOU = 0.55  # of a rough map with the mask; below it the map shows another object, which is no matter of detail
 _MIN_RECALL = 0.8  # from maps that lack more of the mask, the network would learn to add whatever stands out
@@ -36,24 +40,53 @@ class CloseUpSampler:
 
     def __call__(self, rng: np.random.Generator, side: int) -> Example:
         """Return a square sample, which depends only on the state of the random number generator."""
-        image, mask, rough = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side)
+        sample, layers = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side), None
+        if sample.cues is None or rng.random() > _UNCHANGED:
+            sample, layers = self._compose(rng, sample)
+        image, mask, rough, cues = sample
+        if rng.random() < 0.15:
+            image = np.ascontiguousarray(image[..., rng.permutation(3)])
+        image, rough = degrade(rng, image)[0], _spoil(rng, rough)
+        if rng.random() < _NO_MOTION:
+            cues = np.zeros((side, side, CUES), np.uint8)
+        elif layers:
+            cues = simulate_cues(rng, image, layers, rough)
+        return Example(image, mask, rough, cues)
+
+    def _compose(self, rng: np.random.Generator, sample: Example) -> tuple[Example, list[tuple[Image, float]]]:
+        """Return a sample with more things in it, and its layers for `simulate_cues`."""
+        image, mask, rough, _ = sample
+        side, layers, shadow = len(image), [], np.zeros_like(mask)
         if rng.random() < _CLUTTERED:
             behind = self._frames[rng.integers(len(self._frames))] if rng.random() < 0.5 else self._other(rng, side)
             part = warp_image(behind.image, random_crop(rng, behind.image.shape[1::-1], (side, side)), (side, side))
             inner = np.asarray(cv2.erode(mask, np.ones((3, 3), np.uint8)), np.uint8)  # without a rim of its background
             image = _blend(part, image, inner // 2 + mask // 2)
-        if rng.random() < _BYSTANDER:
-            image, mask, rough = _add_bystander(rng, Example(image, mask, rough), self._other(rng, side))
+        for _ in range(rng.integers(1, 3) * (rng.random() < _BYSTANDER)):
+            other, alpha = _place_beside(rng, self._other(rng, side))
+            if rng.random() < 0.2:
+                mask, rough = np.minimum(mask, 255 - alpha), np.minimum(rough, 255 - cv2.blur(alpha, (15, 15)))
+            alpha, stands = np.minimum(alpha, 255 - mask), rng.random() < 0.7
+            image, rough = _blend(image, other, alpha), _leak(rng, rough, alpha)
+            if stands and rng.random() < 0.4:
+                rough = _doubt(rng, rough, alpha)
+            layers.append((alpha, rng.uniform(0, 0.15 if stands else 1)))
         if rng.random() < _SHADOW:
-            image, mask, rough = _add_shadow(rng, Example(image, mask, rough))
+            image, shadow = _add_shadow(rng, image, mask)
+            rough = (_doubt if rng.random() < 0.3 else _leak)(rng, rough, shadow)
+        layers.append((np.maximum(mask, shadow), float(rng.random() < 0.95)))
+        if rng.random() < _COMPANION:
+            other, alpha = _place_beside(rng, self._other(rng, side))
+            image, mask = _blend(image, other, alpha), np.maximum(mask, alpha)
+            rough = np.maximum(rough, (rng.uniform(0.7, 1) * cv2.blur(alpha, (9, 9))).astype(np.uint8))
+            layers.append((alpha, rng.uniform(0.3, 1.5)))
         if rng.random() < _OCCLUDED:
             lines = _draw_lines(rng, side)
             image = _blend(image, np.ascontiguousarray(_close_up(rng, self._frames, side).image[::-1]), lines)
             mask = np.minimum(mask, 255 - lines)
             rough = (rough * (1 - rng.random() * cv2.blur(lines, (11, 11)) / 255)).astype(np.uint8)
-        if rng.random() < 0.15:
-            image = np.ascontiguousarray(image[..., rng.permutation(3)])
-        return Example(degrade(rng, image, image)[0], mask, _spoil(rng, rough))
+            layers.append((lines, max(rng.uniform(-1, 1), 0)))
+        return Example(image, mask, rough), layers
 
     def _other(self, rng: np.random.Generator, side: int) -> Example:
         return _close_up(rng, self._images, side)
@@ -61,7 +94,7 @@ class CloseUpSampler:
 
 def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) -> Example:
     """Return the part around the object of a random example, stretched to a square."""
-    image, mask, rough = examples[int(rng.integers(len(examples)))]
+    image, mask, rough, cues = examples[int(rng.integers(len(examples)))]
     needed = max(_MIN_IOU * np.maximum(mask, rough).sum(), _MIN_RECALL * mask.sum())
     if np.minimum(mask, rough).sum() < needed or rng.random() < 0.1:
         blurred = cv2.GaussianBlur(mask, (0, 0), rng.uniform(0.01, 0.05) * np.sqrt(np.count_nonzero(mask)))
@@ -74,37 +107,42 @@ def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) 
     angle = rng.normal(0, 0.1) + np.pi / 2 * rng.integers(4) * (rng.random() < 0.15)
     scale = side / wider
     turn = similarity(angle, 1, (x * scale[0], y * scale[1]), (side / 2, side / 2), mirror=rng.random() < 0.5)
-    return Example(*(warp_image(plane, turn @ np.diag([*scale, 1]), (side, side)) for plane in (image, mask, rough)))
+    planes = (plane for plane in (image, mask, rough, cues) if plane is not None)
+    return Example(*(warp_image(plane, turn @ np.diag([*scale, 1]), (side, side)) for plane in planes))
 
 
-def _add_bystander(rng: np.random.Generator, sample: Example, other: Example) -> Example:
-    image, mask, rough = sample
-    side = len(image)
+def _place_beside(rng: np.random.Generator, other: Example) -> tuple[Image, Image]:
+    """Return the image and the mask of a sample, smaller and off the center."""
+    side = len(other.image)
     x, y = side * (0.5 + rng.choice((-1, 1)) * rng.uniform(0.15, 0.45)), side * rng.uniform(0.2, 0.8)
     matrix = similarity(0, rng.uniform(0.4, 1), (side / 2, side / 2), (x, y))
     alpha = np.asarray(cv2.warpAffine(other.mask, matrix[:2], (side, side)), np.uint8)
-    if rng.random() < 0.25:
-        mask, rough = np.minimum(mask, 255 - alpha), np.minimum(rough, 255 - cv2.blur(alpha, (15, 15)))
-    else:
-        alpha = np.minimum(alpha, 255 - mask)
-    return Example(_blend(image, warp_image(other.image, matrix, (side, side)), alpha), mask, _leak(rng, rough, alpha))
+    return warp_image(other.image, matrix, (side, side)), alpha
 
 
-def _add_shadow(rng: np.random.Generator, sample: Example) -> Example:
-    image, mask, rough = sample
+def _add_shadow(rng: np.random.Generator, image: Image, mask: Image) -> tuple[Image, Image]:
+    """Return the image with a shadow or a reflection, and the mask of that."""
     _, top, _, height = cv2.boundingRect(mask)
     ground, slant, length = top + height * rng.uniform(0.85, 1), rng.normal(0, 0.5), rng.uniform(0.1, 0.8)
     matrix = np.array([(1, slant, -slant * ground), (0, -length, (1 + length) * ground)])
+    if rng.random() < 0.3:  # the light comes from above
+        matrix = np.array([(1, 0, 0.1 * slant * height), (0, 0.6, 0.4 * (top + height) + 0.2 * length * height)])
     mirrored = cv2.GaussianBlur(cv2.warpAffine(np.dstack([image, mask]), matrix, mask.shape), (0, 0), rng.uniform(1, 3))
     alpha = np.minimum(mirrored[..., 3], 255 - mask)
     colors, opacity = mirrored[..., :3] * max(rng.uniform(-0.5, 0.7), 0), alpha * rng.uniform(0.4, 0.85)
-    return Example(_blend(image, colors.astype(np.uint8), opacity.astype(np.uint8)), mask, _leak(rng, rough, alpha))
+    return _blend(image, colors.astype(np.uint8), opacity.astype(np.uint8)), alpha
 
 
 def _leak(rng: np.random.Generator, rough: Image, region: Image) -> Image:
     """Return a map that reaches a little into a neighboring region."""
     near = cv2.GaussianBlur(rough, (0, 0), rng.uniform(0.01, 0.08) * len(rough)) * rng.uniform(0.5, 2.5)
     return np.asarray(np.maximum(rough, np.minimum(near, cv2.blur(region, (7, 7)))), np.uint8)
+
+
+def _doubt(rng: np.random.Generator, rough: Image, region: Image) -> Image:
+    """Return a map that is undecided about a whole region."""
+    doubt = np.clip(rng.uniform(0.3, 0.75) + 0.2 * smooth_noise(rng, len(rough)), 0, 0.9)
+    return np.asarray(np.maximum(rough, doubt * cv2.blur(region, (9, 9))), np.uint8)
 
 
 def _spoil(rng: np.random.Generator, rough: Image) -> Image:
@@ -116,24 +154,20 @@ def _spoil(rng: np.random.Generator, rough: Image) -> Image:
         probability += np.float32(rng.uniform(0.7, 1)) * (plump / np.float32(255) - probability)
     if rng.random() < 0.3:  # the outline bulges out, around shadows and bystanders, and caves in
         inside, outside = (cv2.distanceTransform(x.view(np.uint8), cv2.DIST_L2, 3) for x in (rough > 127, rough < 128))
-        noise = _noise(rng, side) + rng.normal(0.2, 0.4)
+        noise = smooth_noise(rng, side) + rng.normal(0.2, 0.4)
         depth = (inside - outside) / side + rng.uniform(0.02, 0.07) * (noise - noise.clip(-0.5, 0.5))
         probability += np.float32(rng.uniform(0.6, 1)) * (np.clip(0.5 + 20 * depth.clip(-1, 1), 0, 1) - probability)
     if rng.random() < 0.6:
         reach = rng.uniform(0.003, 0.025) * side
-        flows = (reach * np.dstack([_noise(rng, side), _noise(rng, side)]) for _ in range(2))
+        flows = (reach * np.dstack([smooth_noise(rng, side), smooth_noise(rng, side)]) for _ in range(2))
         probability = np.mean([warp_backward(probability, flow) for flow in flows], 0)
     if rng.random() < 0.5:
         blurred = np.clip(cv2.GaussianBlur(probability, (0, 0), rng.uniform(0.003, 0.025) * side), 0.003, 0.997)
-        logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * _noise(rng, side)
+        logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * smooth_noise(rng, side)
         probability = 1 / (1 + np.exp(-rng.uniform(1, 2) * logits))
+    if rng.random() < 0.25:  # the network is unsure of the object, for instance on moving water
+        probability *= np.clip(rng.uniform(0.5, 0.95) + 0.25 * smooth_noise(rng, side, 3, 7), 0.15, 1)
     return probability_to_uint8(probability)
-
-
-def _noise(rng: np.random.Generator, side: int) -> NDArray[np.float32]:
-    """Return smooth noise with a variance of about 1, float32 [side, side]."""
-    cells = rng.standard_normal(rng.integers(4, 10, 2), np.float32)
-    return np.asarray(cv2.resize(cells, (side, side), interpolation=cv2.INTER_CUBIC), np.float32)
 
 
 def _draw_lines(rng: np.random.Generator, side: int) -> Image:

@@ -10,6 +10,9 @@ import numpy as np
 
 from isomer.datasets.sequences import VideoSequence
 from isomer.flow import DISFlow, flow_to_image
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.motion_cues import compute_motion_cues
+from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
 from isomer.runtime import create_backend
@@ -20,6 +23,7 @@ from isomer.synthetic.scene import Image
 from isomer.training.augmentation import warp_image
 
 _SIZES = (96, 128, 160, 192)  # of the network input for images, whose objects are larger than those of videos
+_DISTANCES = (1, 1, 2, 2, 3, 4, 6)  # from a frame to the next key frame
 
 
 class Example(NamedTuple):
@@ -28,6 +32,7 @@ class Example(NamedTuple):
     image: Image  # RGB, uint8 [H, W, 3]
     mask: Image  # 255 on the object, uint8 [H, W]
     rough: Image  # 255 times the predicted probability, uint8 [H, W]
+    cues: Image | None = None  # see `compute_motion_cues`; None for a still image
 
 
 class ImagePredictor:
@@ -53,8 +58,14 @@ class ImagePredictor:
         return warp_image(image, similarity(normal(0, 0.03), 1, (side / 2, side / 2), (x, y)), (side, side))
 
 
-def predict_video(video: VideoSequence, segmenter: Segmenter) -> Iterator[Example]:
+def predict_video(video: VideoSequence, segmenter: Segmenter, rng: np.random.Generator) -> Iterator[Example]:
     """Yield the examples of the frames that have a mask."""
-    for path, frame in zip(video.frames, segmenter(map(read_image, video.frames)), strict=True):
+    frames, matcher = list(segmenter(map(read_image, video.frames))), KeyFrameMatcher(0)
+    grays = list(map(matcher.gray, frames))
+    for index, (path, frame, gray) in enumerate(zip(video.frames, frames, grays, strict=True)):
         if path.stem in video.masks:
-            yield Example(frame.image, video.mask(path), probability_to_uint8(frame.probability))
+            others = index + rng.choice(_DISTANCES, 2) * (-1, 1)
+            neighbors = [matcher.link(gray, grays[other]) for other in others if 0 <= other < len(grays)]
+            cues = compute_motion_cues(neighbors, resize_map(frame.probability, *gray.shape))
+            cues = resize_image(cues, (frame.image.shape[1], frame.image.shape[0]))
+            yield Example(frame.image, video.mask(path), probability_to_uint8(frame.probability), cues)

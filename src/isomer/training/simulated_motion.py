@@ -1,0 +1,70 @@
+"""Motion cues of still images: their layers are moved to make the frames before and after."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow import Flow
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.motion_cues import compute_motion_cues
+from isomer.flow.warp import warp_backward
+from isomer.media.images.resize import downscale
+from isomer.synthetic.scene import Image
+
+_SIDES = (64, 80, 96, 112)  # that close-ups have on the grid of the flow
+_BORDER = 24  # pixels of mirrored background around them: near an object, the flow is that of the object
+_MATCHER = KeyFrameMatcher(0)
+
+
+def simulate_cues(rng: np.random.Generator, image: Image, layers: Sequence[tuple[Image, float]], rough: Image) -> Image:
+    """Return the cues of a square image. Layers are masks from back to front, each with its speed relative to all."""
+    side = int(rng.choice(_SIDES))
+    gray, probability, *masks = (
+        downscale(np.asarray(plane, np.float32), (side, side))
+        for plane in (cv2.cvtColor(image, cv2.COLOR_RGB2GRAY), rough / 255, *(mask / 255 for mask, _ in layers))
+    )
+    speed = min(rng.lognormal(np.log(0.045), 0.9), 0.18) * side
+    background = np.pad(_fill(gray, np.max(masks, 0)), _BORDER, "reflect")
+    window, side = (slice(_BORDER, _BORDER + side),) * 2, len(background)
+    close_up, gray = gray, background.copy()
+    gray[window] = close_up
+    probability, *masks = (np.pad(plane, _BORDER) for plane in (probability, *masks))
+    flows = [_move_object(rng, side) * np.float32(speed * factor) for _, factor in layers]
+    parallax = rng.lognormal(-1.5, 1) * smooth_noise(rng, side, 2, 5)[..., None] * rng.normal(0, 1, 2)
+    waves, grain = rng.uniform(0, 3) * (rng.random() < 0.1), rng.uniform(0, 3)
+    neighbors = []
+    for time in rng.uniform(0.4, 1.6, 1) if rng.random() < 0.1 else rng.uniform(0.4, 1.6, 2) * (-1, 1):
+        camera = rng.normal(0, 0.2)
+        shift = time * parallax + waves * smooth_noise(rng, side, 10, 30)[..., None] + camera
+        other = warp_backward(background, shift.astype(np.float32))
+        for mask, flow in zip(masks, flows, strict=True):
+            moved = np.float32(time) * flow + np.float32(camera)
+            other += warp_backward(mask, moved) * (warp_backward(gray, moved) - other)
+        other += grain * (rng.standard_normal(other.shape, np.float32) + smooth_noise(rng, side))
+        neighbors.append(_MATCHER.link(gray.astype(np.uint8), other.clip(0, 255).astype(np.uint8)))
+    return np.asarray(cv2.resize(compute_motion_cues(neighbors, probability, window), rough.shape), np.uint8)
+
+
+def smooth_noise(rng: np.random.Generator, side: int, fewest: int = 4, most: int = 10) -> NDArray[np.float32]:
+    """Return noise with a variance of about 1 and between `fewest` and `most` cells per side, float32 [side, side]."""
+    cells = rng.standard_normal(rng.integers(fewest, most, 2), np.float32)
+    return np.asarray(cv2.resize(cells, (side, side), interpolation=cv2.INTER_CUBIC), np.float32)
+
+
+def _move_object(rng: np.random.Generator, side: int) -> Flow:
+    flow = rng.normal(0, (1, 0.5)) + rng.random() * np.dstack([smooth_noise(rng, side, 3, 9) for _ in range(2)])
+    if rng.random() < 0.3:  # parts rest, such as a foot on the ground or the body of someone who waves
+        flow *= np.clip(1.5 * smooth_noise(rng, side, 3, 6) + rng.uniform(-0.5, 1), 0, 1)[..., None]
+    return np.asarray(flow, np.float32)
+
+
+def _fill(gray: NDArray[np.float32], hole: NDArray[np.float32]) -> NDArray[np.float32]:
+    """Fill a hole with the brightness of its surroundings and the texture of another place."""
+    size, known = (len(gray) // 4,) * 2, 1.001 - hole
+    texture = np.roll(gray - cv2.blur(gray, (7, 7)), len(gray) // 2, 1)
+    filling = cv2.blur(gray * known, size) / cv2.blur(known, size) + texture
+    return np.asarray(gray + hole * (filling - gray), np.float32)
