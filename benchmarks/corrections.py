@@ -99,6 +99,15 @@ def read_masks(project: Path, positions: Sequence[int]) -> tuple[list[Mask], flo
         return [result.mask(0.5) for result, _ in refine_edges(upsample_predictions(predictions), "refined")], seconds
 
 
+def score_masks(masks: Sequence[Mask], truth: Sequence[Mask]) -> float:
+    """Return the mean J&F in percent."""
+    j, f = RegionSimilarity(), BoundaryAccuracy()
+    for mask, true in zip(masks, truth, strict=True):
+        for measure in (j, f):
+            measure.step(mask * np.uint8(255), true * np.uint8(255))
+    return 50 * (j.result().mean + f.result().mean)
+
+
 def correct_sequence(
     project: Path,
     annotations: Sequence[Path],
@@ -114,11 +123,7 @@ def correct_sequence(
     scores = []
     for count in range(clicks + 1 + redraw):
         masks, seconds = read_masks(project, positions)
-        j, f = RegionSimilarity(), BoundaryAccuracy()
-        for mask, true in zip(masks, truth, strict=True):
-            for measure in (j, f):
-                measure.step(mask * np.uint8(255), true * np.uint8(255))
-        scores.append(Score(50 * (j.result().mean + f.result().mean), seconds))
+        scores.append(Score(score_masks(masks, truth), seconds))
         correction = user(positions, masks, truth)
         if correction is not None and count < clicks:
             add_corrections(project, [correction])

@@ -275,7 +275,7 @@ def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "sent",
     [
-        {"add": [[0.5, 0.5]], "number": 2},
+        {"add": [[0.5, 0.5]], "number": 2, "holds": False, "follows": False},
         {"box": [0.1, 0.1, 0.5, 0.5]},
         {"redraw": True},
         {"redraw": True, "detail": False},

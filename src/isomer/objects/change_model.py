@@ -14,7 +14,7 @@ Keys = NDArray[np.float32]
 """Features of the cells of a frame, float32 [h, w, K]; see `FrameFeatures.keys`."""
 
 _OTHERS_WEIGHT = 3.0  # weight of all frames without corrections together; each corrected frame has 1
-_PENALTY = 1.0  # weight of the squared coefficients; larger values reduce the changes
+_PENALTY = 1.0  # weight of the squared coefficients
 _ITERATIONS = 30
 _MIN_UNCERTAINTY = 0.02  # probabilities are limited to this distance from 0 and 1, where logits are infinite
 
@@ -31,10 +31,11 @@ class ChangeModel:
     """Logistic regression from the features of a cell to the change of its logit.
 
     It learns the changes from the corrected frames. The others count a little, with unchanged masks, so that cells stay
-    as they are unless they resemble corrected ones.
+    as they are unless they resemble corrected ones. A larger `penalty` reduces the changes.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, penalty: float = _PENALTY) -> None:
+        self._penalty = penalty
         self._corrected: dict[int, _Samples] = {}
         self._others: dict[int, _Samples] = {}
         self._coefficients: NDArray[np.float32] | None = None
@@ -63,13 +64,13 @@ class ChangeModel:
         cells = len(frames[0].keys)
         weights = np.full(len(keys), _OTHERS_WEIGHT / max(len(others), 1), np.float32)
         weights[: cells * len(self._corrected)] = 1
-        penalty = _PENALTY * np.eye(keys.shape[1], dtype=np.float32)
+        penalty = self._penalty * np.eye(keys.shape[1], dtype=np.float32)
         # The curvature is at most a quarter of this product, so every step reduces the loss.
         inverse = np.linalg.inv((keys * weights[:, None]).T @ keys / 4 + penalty)
         coefficients = np.zeros(keys.shape[1], np.float32)
         for _ in range(_ITERATIONS):
             error = weights * (to_probability(before + keys @ coefficients) - after)
-            coefficients -= inverse @ (keys.T @ error + _PENALTY * coefficients)
+            coefficients -= inverse @ (keys.T @ error + self._penalty * coefficients)
         return coefficients
 
 

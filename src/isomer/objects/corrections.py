@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Callable, Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 from typing import Any
 
@@ -36,6 +36,7 @@ class Correction:
         redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is more
             accurate, and takes about a minute per 100 frames on two cores.
         detail: Whether the detail network refines what SAM 2 draws. Corrections that are stored without it have none.
+        follows: Whether an object that it adds is followed through the shot. In projects without the key it is not.
     """
 
     frame: int
@@ -47,22 +48,32 @@ class Correction:
     holds: bool = True
     redraw: bool = False
     detail: bool = True
+    follows: bool = True
 
     @property
     def changes_frame(self) -> bool:
         """Whether it has points, a box or a mask."""
         return bool(self.add or self.remove or self.box or self.mask)
 
+    @property
+    def may_add(self) -> bool:
+        """Whether it may add an object, and does not leave following that to SAM 2."""
+        return bool(self.add or self.box or self.mask) and not self.redraw
+
     def to_dict(self) -> dict[str, Any]:
         """Return the correction as in project files; the keys never change."""
         keys = {"object_id": "number"}  # the others are the names of the fields
-        # Versions without these two read all files that do not need them.
-        is_needed = {"redraw": self.redraw, "detail": self.redraw and self.detail}
+        # Versions without these read all files that do not need them.
+        is_needed = {
+            "redraw": self.redraw,
+            "detail": self.redraw and self.detail,
+            "follows": self.may_add and self.follows,
+        }
         return {keys.get(name, name): value for name, value in vars(self).items() if is_needed.get(name, True)}
 
     @classmethod
     def from_dict(cls, content: dict[str, Any], *, holds: bool = True) -> Correction:
-        """Create a correction from the result of `to_dict`, also after JSON; `holds` is for content without it."""
+        """Create a correction from `to_dict` or its JSON; `holds` is the default of the keys `holds` and `follows`."""
         box, mask, number = content.get("box"), content.get("mask"), content.get("number")
         if mask is not None:
             decode_rle(mask["size"], mask["counts"])
@@ -85,7 +96,7 @@ class Correction:
             raise ValueError("a correction outside the frame; give points and boxes as fractions of it, from 0 to 1")
         if number is not None and not 1 <= int(number) <= 255:
             raise ValueError("object IDs must be 1 to 255")
-        return correction
+        return replace(correction, follows=bool(content.get("follows", holds or not correction.may_add)))
 
 
 def apply_corrections(

@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from functools import lru_cache, partial
+from itertools import groupby
+from operator import itemgetter
 from typing import TYPE_CHECKING, NamedTuple
 
 import cv2
@@ -22,6 +24,7 @@ from isomer.flow.warp import resize_map
 from isomer.media import Frame, LabelMap
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import extend_labels, object_ids, resize_labels
+from isomer.objects.added_objects import AddedObject, find_added_objects
 from isomer.objects.change_model import ChangeModel, change_probability, to_logits
 from isomer.objects.click_regions import find_cells, find_regions, limit_change, remove_clicked_regions
 from isomer.objects.label_memory import LabelMemory
@@ -68,16 +71,19 @@ def apply_shot_corrections(
     """Change maps and labels by corrections, given with the positions of their frames, and return all objects."""
     positions = {frame.index: position for position, frame in enumerate(objects.frame_times)}
     corrected = {position for position, _ in corrections}
-    original = EditedMaps(maps)
     shots = [
-        ShotCorrector(shot, original, objects.labels, threshold, corrected)
+        ShotCorrector(shot, maps, objects.labels, threshold, corrected)
         for shot in read_shots(frames, positions, corrected)
     ]
     by_id = {obj.id: obj for obj in objects.objects}
-    for position, correction in corrections:
-        shot = next(shot for shot in shots if position in shot)
-        for object_id in shot.correct(position, correction, next_id(by_id)):
-            by_id.setdefault(object_id, add_object(object_id, objects.frame_times[position]))
+    for position, run in groupby(corrections, itemgetter(0)):
+        shot, follows = next(shot for shot in shots if position in shot), False
+        for _, correction in run:
+            follows |= correction.follows and correction.may_add
+            for object_id in shot.correct(position, correction, next_id(by_id)):
+                by_id.setdefault(object_id, add_object(object_id, objects.frame_times[position]))
+        if follows:
+            shot.follow_added_objects(position)
     for shot in shots:
         shot.write(maps, labels)
     return by_id.values()
@@ -102,26 +108,31 @@ class ShotCorrector:
         threshold: float,
         corrected: Collection[int],
     ) -> None:
-        self._shot, self._maps, self._labels, self._threshold = shot, maps, labels, threshold
-        self._network = _load_network()
-        self._changes, self._memory = ChangeModel(), LabelMemory()
-        self._corrected: dict[int, FrameMasks] = {}
-        self._original_ids: set[int] = set()  # IDs that the corrected frames had before
+        self._shot, self._threshold, self._network = shot, threshold, _load_network()
         self._clicks: defaultdict[tuple[int, int | None], Clicks] = defaultdict(Clicks)
         self._keys: dict[int, NDArray[np.float32]] = {}  # of all key frames; see `FrameFeatures.keys`
         self._features: dict[int, FrameFeatures] = {}  # of the frames to correct
-        self._main_objects: list[NDArray[np.float32]] = []  # mean features of the largest region of each key frame
         for scene in shot:
             if scene.image is not None:
                 features = self._network.read_frame(scene.image)
-                self._keys[scene.position] = features.keys.copy()
+                self._keys[scene.position], self._shape = features.keys.copy(), features.shape
                 if scene.position in corrected:
                     self._features[scene.position] = features
-                original = self._read_masks(scene.position, features.shape)
-                self._changes.add(scene.position, features.keys, original.probability)
-                regions, areas = find_regions(original.probability >= threshold, original.labels)
-                if areas.any():
-                    self._main_objects.append(_mean_features(features.keys, regions == areas.argmax()))
+        self._start_from(maps, labels)
+
+    def _start_from(self, maps: MapSequence, labels: MapSequence) -> None:
+        """Take maps as the original ones, which the next corrections change."""
+        self._maps, self._labels = EditedMaps(maps), EditedMaps(labels)
+        self._changes, self._memory = ChangeModel(), LabelMemory()
+        self._corrected: dict[int, FrameMasks] = {}
+        self._original_ids: set[int] = set()  # IDs that the corrected frames had before
+        self._main_objects: list[NDArray[np.float32]] = []  # mean features of the largest region of each key frame
+        for position, keys in self._keys.items():
+            original = self._read_masks(position)
+            self._changes.add(position, keys, original.probability)
+            regions, areas = find_regions(original.probability >= self._threshold, original.labels)
+            if areas.any():
+                self._main_objects.append(_mean_features(keys, regions == areas.argmax()))
 
     def __contains__(self, position: int) -> bool:
         return self._shot[0].position <= position <= self._shot[-1].position
@@ -129,7 +140,7 @@ class ShotCorrector:
     def correct(self, position: int, correction: Correction, new_id: int) -> list[int]:
         """Apply a correction to its frame, and return the IDs of the objects there; a new one gets `new_id`."""
         features = self._features[position]
-        original = self._read_masks(position, features.shape)
+        original = self._read_masks(position)
         masks = self._corrected.get(position) or self._predict_masks(position, original)
         if correction.box is not None or correction.mask is not None:
             masks = self._apply_area(features, masks, correction, new_id)
@@ -141,8 +152,24 @@ class ShotCorrector:
         self._memory.add(position, features.keys, masks.labels, original.labels)
         return object_ids(masks.labels)
 
+    def follow_added_objects(self, position: int) -> None:
+        """Put the objects that corrections have added to a frame into all frames, as if they had been found there."""
+        masks = self._corrected[position]
+        added = find_added_objects(self._read_masks(position).labels, masks.labels)
+        if not added:
+            return
+        maps, labels = EditedMaps(self._maps), EditedMaps(self._labels)
+        self.write(maps, labels)
+        for object_id, mask in added.items():
+            AddedObject(self._shot, self._keys, position, mask).write(object_id, maps, labels, self._threshold)
+        self._start_from(maps, labels)
+
     def write(self, maps: EditedMaps, labels: EditedMaps) -> None:
         """Write the corrected masks of all frames of the shot."""
+        if not self._corrected:  # since the last added object
+            for position, _, _ in self._shot:
+                maps[position], labels[position] = self._maps[position], self._labels[position]
+            return
         before: _KeyFrame | None = None
         between: list[Scene] = []
         for scene in self._shot:
@@ -157,15 +184,14 @@ class ShotCorrector:
                 maps[position], labels[position] = self._correct_maps(position, change, nearest)
             before, between = after, []
 
-    def _read_masks(self, position: int, shape: tuple[int, int]) -> FrameMasks:
+    def _read_masks(self, position: int) -> FrameMasks:
         """Return the masks of a frame before all corrections."""
-        values = cv2.resize(self._maps[position], shape[::-1], interpolation=cv2.INTER_AREA).astype(np.uint8)
-        return FrameMasks(probability_from_uint8(values), resize_labels(self._labels[position], shape))
+        values = cv2.resize(self._maps[position], self._shape[::-1], interpolation=cv2.INTER_AREA).astype(np.uint8)
+        return FrameMasks(probability_from_uint8(values), resize_labels(self._labels[position], self._shape))
 
     def _correct_key_frame(self, scene: Scene) -> _KeyFrame:
         position = scene.position
-        rows, columns = self._keys[position].shape[:2]
-        original = self._read_masks(position, (2 * rows, 2 * columns))
+        original = self._read_masks(position)
         if position in self._corrected:
             masks = self._corrected[position]
             change = to_logits(masks.probability) - to_logits(original.probability)
@@ -277,7 +303,7 @@ class ShotCorrector:
         if position in self._corrected:
             # The clicked pixels themselves follow the network, whose grid is coarser than the map.
             corrected = self._corrected[position].probability
-            difference = np.abs(corrected - self._read_masks(position, corrected.shape).probability)
+            difference = np.abs(corrected - self._read_masks(position).probability)
             is_changed = cv2.dilate((difference > _MIN_CHANGE).astype(np.float32), np.ones((3, 3)))
             weight = resize_map(is_changed.astype(np.float32), *values.shape)
             probability = original + weight * (resize_map(corrected, *values.shape) - original)

@@ -35,6 +35,8 @@ class CorrectionRequest(BaseModel):
     )
     redraw: bool = Field(False, description="then let SAM 2 redraw the object in the whole shot: accurate, slow")
     detail: bool = Field(True, description="let the detail network refine what SAM 2 redraws")
+    holds: bool = Field(True, description="change the whole shot, not only the nearest frames")
+    follows: bool = Field(True, description="follow an added object through the shot")
 
     @model_validator(mode="after")
     def _check_content(self) -> CorrectionRequest:

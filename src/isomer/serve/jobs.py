@@ -29,6 +29,7 @@ ID = re.compile(r"[A-Za-z0-9_-]{22}")
 """Pattern of the IDs of jobs."""
 
 _HOLD = "corrections_hold"  # key of records with corrections that hold through their shots by default
+_FOLLOW = "corrections_follow"  # and that follow the objects they add
 
 
 class JobState(str, Enum):
@@ -100,7 +101,7 @@ class Job:
 
     def to_json(self) -> str:
         """Return the text of the job's record."""
-        return json.dumps(SERVER_JOB.stamp | {_HOLD: True} | self.to_dict())
+        return json.dumps(SERVER_JOB.stamp | {_HOLD: True, _FOLLOW: True} | self.to_dict())
 
     @classmethod
     def from_dict(cls, content: Mapping[str, Any]) -> Job:
@@ -116,9 +117,12 @@ class Job:
 
 
 def _read_corrections(content: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the corrections of a record; those that versions up to 0.2 stored fade, as they did there."""
+    """Return the corrections of a record; those of earlier versions get the keys that keep their effect."""
     corrections: list[dict[str, Any]] = content.get("corrections", [])
-    return corrections if content.get(_HOLD) else [{"holds": False} | correction for correction in corrections]
+    if not content.get(_HOLD):
+        return [{"holds": False} | correction for correction in corrections]
+    earlier = {} if content.get(_FOLLOW) else {"follows": False}
+    return [earlier | correction if correction.keys() & {"add", "box"} else correction for correction in corrections]
 
 
 def read_job(path: Path) -> Job:
@@ -128,7 +132,7 @@ def read_job(path: Path) -> Job:
         content = dict(json.loads(path.read_text(encoding="utf-8")))
     except (OSError, ValueError, TypeError, RecursionError) as error:
         raise InputError(f"{damaged} ({reason(error)}); restore it, or remove its folder") from error
-    SERVER_JOB.check(path, content, {_HOLD, *Job().to_dict()})
+    SERVER_JOB.check(path, content, {_HOLD, _FOLLOW, *Job().to_dict()})
     if content.get("state") not in set(JobState):
         raise made_later(path)
     try:
