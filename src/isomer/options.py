@@ -67,7 +67,7 @@ class QualityPreset:
     """Option values of one quality preset."""
 
     model: str | Path | Isomer = "isomer_efficientnet_lite0"
-    size: int = 320
+    size: int = 384
     flow: str | FlowEstimator = "dis"
     key_interval: int = 6
     views: int = 1
@@ -84,12 +84,11 @@ QUALITY_PRESETS = {
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
-_SIZE_WITHOUT_DETAIL = 384  # of the default quality, where the network alone has to find the outlines
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
 
 
 def _preset_text(name: str) -> str:
-    """Return the value of an option in the default preset, then those that differ: `320; fast: 256, best: 512`."""
+    """Return the value of an option in the default preset, then those that differ: `384; fast: 256, best: 512`."""
     values = {quality: getattr(preset, name) for quality, preset in QUALITY_PRESETS.items()}
     default = values.pop("default")
     others = [f"{quality}: {value}" for quality, value in values.items() if value != default]
@@ -121,7 +120,7 @@ class SegmenterOptions(OptionGroup):
         minimum=64,
         maximum=4096,
         unit=" pixels",
-        default_text=_preset_text("size").replace(";", f", without detail {_SIZE_WITHOUT_DETAIL};"),
+        default_text=_preset_text("size"),
     )
     backend: str = option(
         "auto",
@@ -213,9 +212,7 @@ class SegmenterOptions(OptionGroup):
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
         values = replace(QUALITY_PRESETS[self.quality], **given)
         if self.detail is None and values.model != QualityPreset.model:
-            values = replace(values, detail=0)  # so that an evaluation measures that model alone
-        if self.size is None and self.quality == "default" and not values.detail:
-            values = replace(values, size=_SIZE_WITHOUT_DETAIL)
+            return replace(values, detail=0)  # so that an evaluation measures that model alone
         return values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:

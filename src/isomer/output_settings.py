@@ -23,12 +23,8 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
-_EARLIER_PRESETS: list[tuple[str, dict[str, object]]] = [
-    ("default", {"size": 384}),
-    ("best", {"key_interval": 2}),
-    ("best", {"views": 2, "passes": 2, "precision": "float"}),
-]
-"""The same for single qualities."""
+_EARLIER_BEST: list[dict[str, object]] = [{"key_interval": 2}, {"views": 2, "passes": 2, "precision": "float"}]
+"""The same for the quality `best`; the values of one entry changed together."""
 
 
 def output_settings(options: VideoOptions, group: type[OptionGroup], without: Collection[str]) -> dict[str, Any]:
@@ -63,9 +59,9 @@ def resume_options(
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
     if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
         earlier["detail"] = 0
-    for quality, values in _EARLIER_PRESETS:
+    for values in _EARLIER_BEST:
         unset = {name: value for name, value in values.items() if getattr(options, name) is None}
-        if options.quality == quality and unset.items() <= settings.items():
+        if options.quality == "best" and unset.items() <= settings.items():
             earlier |= unset
     return replace(options, **earlier)
 

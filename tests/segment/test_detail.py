@@ -91,7 +91,7 @@ def test_maps_of_other_networks_are_only_refined_on_request(given):
 def test_an_unfinished_run_goes_on_as_it_began(quality, tmp_path):
     options = VideoOptions(quality=quality)
     today = options.as_dict(SegmenterOptions)
-    dense = today | {"default": {"size": 384}, "best": {"key_interval": 2}}.get(quality, {})
+    dense = today | {"key_interval": 2} if quality == "best" else today
     earlier = {name: value for name, value in dense.items() if name != "detail"}
     for stored in today, dense, earlier, earlier | {"detail": 0}:
         resumed = resume_options(options, stored, tmp_path, BATCH_MANIFEST)

@@ -97,8 +97,8 @@ class AddedObject:
             if self._certainty >= _DISTINCT:
                 refined = _load_refiner()(frame.image if image is None else image, probability, [link])
                 probability = resize_map(refined, *gray.shape) * is_allowed
-            else:
-                probability = np.clip(1.1 * probability - 0.05, 0, 1)  # each warp blurs it
+            else:  # each warp blurs the map, and continues its border
+                probability = np.pad(np.clip(1.1 * probability[1:-1, 1:-1] - 0.05, 0, 1), 1)
             yield position, probability
 
     def _find_similar(self, position: int) -> Probability:
