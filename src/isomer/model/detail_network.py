@@ -24,10 +24,7 @@ class DetailNetwork(nn.Module):
 
     def __init__(self, encoder: EfficientNetLite0) -> None:
         super().__init__()
-        self.stem, self.blocks = encoder.stem.requires_grad_(False), encoder.blocks[: _LAST_BLOCKS[-1] + 1]
-        self.blocks[:_FROZEN].requires_grad_(False)
-        for block in self.blocks:
-            block.get_submodule("depthwise").requires_grad_(False)  # few weights, whose gradients are slow
+        self.stem, self.blocks = encoder.stem, encoder.blocks[: _LAST_BLOCKS[-1] + 1]
         self.guide = nn.Conv2d(1, _GUIDE, 6, 4, 1)
         self.to_encoder = _zero(nn.Conv2d(_GUIDE, _CHANNELS[2], 4, 2, 1, bias=False))
         self.cues = nn.Sequential(nn.Conv2d(_CUES, _GUIDE, 4, 2, 1, bias=False), nn.BatchNorm2d(_GUIDE))
@@ -43,6 +40,11 @@ class DetailNetwork(nn.Module):
         self.narrow = nn.ModuleList(_convolution(coarse, fine) for fine, coarse in pairwise(_WIDTHS))
         self.mix = nn.ModuleList(_convolution(width, width, 3) for width in _WIDTHS)
         self.output = nn.Conv2d(_WIDTHS[0], 1, 3, padding=1)
+
+    def freeze(self) -> None:
+        """Exclude the layers whose gradients are slow from training: the first ones, and depthwise convolutions."""
+        for layer in self.stem, self.blocks[:_FROZEN], *(block.get_submodule("depthwise") for block in self.blocks):
+            layer.requires_grad_(False)
 
     def forward(self, image: Tensor, rough: Tensor, cues: Tensor) -> Tensor:
         """Return logits [B, H / 2, W / 2] for RGB images, uint8 [B, H, W, 3], and probabilities [B, H, W].

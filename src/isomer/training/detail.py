@@ -16,7 +16,7 @@ import numpy as np
 import torch
 import torch.nn.functional as F
 from numpy.typing import NDArray
-from safetensors.torch import save_file
+from safetensors.torch import load_file, save_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
@@ -25,6 +25,7 @@ from isomer.media.images.files import read_image
 from isomer.media.images.resize import downscale
 from isomer.model.detail_network import DetailNetwork
 from isomer.model.encoders.inverted import EfficientNetLite0
+from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
 from isomer.runtime.convert_detail import export_detail
 from isomer.segment import Segmenter
@@ -33,6 +34,7 @@ from isomer.training.arguments import create_parser, list_images, list_videos
 from isomer.training.detail_samples import CloseUpSampler
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
+from isomer.training.pruning import prune_blocks
 from isomer.training.rough_maps import Example, ImagePredictor, predict_video
 
 _BATCH = 8
@@ -40,11 +42,13 @@ _RATES = (6e-5, 1e-3)  # of the encoder and of the rest
 _DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
 _SIDES = (192, 224)  # of the samples before and in the decay
 _CALIBRATION = 64  # samples that determine the ranges of 8-bit integers
+_PRUNING = 400  # and those that determine which channels others can replace
 _SAVE_EVERY = 100  # steps
 
 
 def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path) -> DetailNetwork:
     """Train and return the moving average of the network, which is written with the state of the training."""
+    network.freeze()
     # The fastest layout for convolutions; PyTorch's stub lacks the argument.
     network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
     rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
@@ -92,10 +96,24 @@ def to_inputs(samples: Sequence[Example]) -> dict[str, NDArray[Any]]:
     return {"image": np.stack(images), "rough": np.stack(roughs) / np.float32(255), "cues": np.stack(halved)}
 
 
+def create_network(weights: Path | None) -> DetailNetwork:
+    """Return the network of a file, which may be pruned, or a new one with the encoder of the default model."""
+    encoder = create_model("isomer_efficientnet_lite0").backbone_x
+    assert isinstance(encoder, EfficientNetLite0)
+    network = DetailNetwork(encoder).eval()
+    if weights:
+        state = load_file(weights)
+        narrow(network, {name: len(state[f"{name}.expand.bias"]) for name in hidden_blocks(network)})
+        network.load_state_dict(state)
+    return network
+
+
 def main() -> None:
     """Predict the rough maps, train and convert."""
     parser = create_parser(__doc__, steps=13_500)
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
+    parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/detail.safetensors")
+    parser.add_argument("--prune", type=float, metavar="TOLERANCE", help="prune them first, as isomer prune does")
     arguments = parser.parse_args()
     keep_freed_memory()
     torch.manual_seed(0)
@@ -103,13 +121,15 @@ def main() -> None:
     predict = ImagePredictor(rng)
     images = [predict(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
     # The models were trained on these videos; at small sizes they make about the errors that they make on others.
-    weak = Segmenter(size=224, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=288, edges="map")
+    weak = Segmenter(size=192, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=256, edges="map")
     frames = [frame for video in list_videos(arguments) for model in weak for frame in predict_video(video, model, rng)]
-    sampler, encoder = CloseUpSampler(images, frames), create_model("isomer_efficientnet_lite0").backbone_x
-    assert isinstance(encoder, EfficientNetLite0)
-    network = train(DetailNetwork(encoder), sampler, arguments.steps, arguments.weights)
-    inputs = [to_inputs([sampler(rng, _SIDES[-1])]) for _ in range(_CALIBRATION)]
-    export_detail(network, inputs, arguments.weights.parent)
+    sampler, network = CloseUpSampler(images, frames), create_network(arguments.init)
+    inputs = [to_inputs([sampler(rng, _SIDES[-1])]) for _ in range(_PRUNING)]
+    if arguments.prune:
+        tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
+        prune_blocks(network, hidden_blocks(network), tensors, arguments.prune)
+    network = train(network, sampler, arguments.steps, arguments.weights)
+    export_detail(network, inputs[:_CALIBRATION], arguments.weights.parent)
 
 
 if __name__ == "__main__":

@@ -55,8 +55,7 @@ def prune(
             raise InputError(f"{part}: has no hidden channels; give a part of {', '.join(tops)}")
         selected |= part_blocks
     original_widths = {name: block.width for name, block in selected.items()}
-    for name, moments in _measure(pruned, selected, inputs).items():
-        _prune_block(selected[name], *moments.result(), tolerance)
+    prune_blocks(pruned, selected, inputs, tolerance)
     widths = {name: block.width for name, block in selected.items() if block.width < original_widths[name]}
     pruned.config = replace(model.config, hidden=model.config.hidden | widths)
     return pruned
@@ -67,6 +66,15 @@ def training_inputs(config: TrainConfig, model: Isomer, batches: int) -> Iterato
     steps = config.optimizer.model_copy(update={"steps": batches, "accumulate": 1})
     for batch in build_loader(build_samples(config), MicroBatches(steps, 0, 0, 1), config.data.workers, pin=False):
         yield normalize(batch.frame, model), normalize(batch.flow, model)
+
+
+@torch.no_grad()
+def prune_blocks(
+    network: nn.Module, blocks: dict[str, HiddenBlock], inputs: Iterable[Sequence[Tensor]], tolerance: float
+) -> None:
+    """Prune some blocks of any network in place; `inputs` are its arguments, `tolerance` is as for `prune`."""
+    for name, moments in _measure(network, blocks, inputs).items():
+        _prune_block(blocks[name], *moments.result(), tolerance)
 
 
 class _Moments:
@@ -91,11 +99,11 @@ class _Moments:
 
 @torch.inference_mode()
 def _measure(
-    model: Isomer, blocks: Mapping[str, HiddenBlock], inputs: Iterable[tuple[Tensor, Tensor]]
+    model: nn.Module, blocks: Mapping[str, HiddenBlock], inputs: Iterable[Sequence[Tensor]]
 ) -> dict[str, _Moments]:
     moments = {name: _Moments(block) for name, block in blocks.items()}
-    for frame, flow in inputs:
-        model(frame, flow)
+    for arguments in inputs:
+        model(*arguments)
     for block_moments in moments.values():
         block_moments.hook.remove()
     return moments

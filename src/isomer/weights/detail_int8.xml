@@ -192,7 +192,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="17" name="Constant_313789" type="Const" version="opset1">
+		<layer id="17" name="Constant_313793" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -203,7 +203,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="18" name="Convert_313790" type="Convert" version="opset1">
+		<layer id="18" name="Convert_313794" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -222,7 +222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="19" name="Constant_313791" type="Const" version="opset1">
+		<layer id="19" name="Constant_313795" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -446,7 +446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="31" name="Constant_313793" type="Const" version="opset1">
+		<layer id="31" name="Constant_313797" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -458,7 +458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="32" name="Convert_313794" type="Convert" version="opset1">
+		<layer id="32" name="Convert_313798" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -479,7 +479,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="33" name="Constant_313795" type="Const" version="opset1">
+		<layer id="33" name="Constant_313799" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -668,7 +668,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="45" name="Constant_313797" type="Const" version="opset1">
+		<layer id="45" name="Constant_313801" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -679,7 +679,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="46" name="Convert_313798" type="Convert" version="opset1">
+		<layer id="46" name="Convert_313802" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -698,7 +698,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="47" name="Constant_313799" type="Const" version="opset1">
+		<layer id="47" name="Constant_313803" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -842,7 +842,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="57" name="Constant_313801" type="Const" version="opset1">
+		<layer id="57" name="Constant_313805" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -853,7 +853,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="58" name="Convert_313802" type="Convert" version="opset1">
+		<layer id="58" name="Convert_313806" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -872,7 +872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="59" name="Constant_313803" type="Const" version="opset1">
+		<layer id="59" name="Constant_313807" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1016,22 +1016,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="69" name="Constant_313805" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 16, 1, 1" offset="2824" size="1536" />
+		<layer id="69" name="Constant_313809" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="70" name="Convert_313806" type="Convert" version="opset1">
+		<layer id="70" name="Convert_313810" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1039,18 +1039,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="71" name="Constant_313807" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="4360" size="384" />
+		<layer id="71" name="Constant_313811" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1061,13 +1061,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1075,7 +1075,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1092,7 +1092,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>16</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1101,18 +1101,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="74" name="Reshape_286" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="4744" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1123,13 +1123,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1137,7 +1137,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_4">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1149,7 +1149,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1157,7 +1157,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1169,7 +1169,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1177,51 +1177,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_2">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="78" name="blocks.1/node_relu6_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="5128" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3784" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="79" name="blocks.1/node_relu6_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="5512" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3944" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="80" name="blocks.1/node_relu6_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="5128" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3784" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="81" name="blocks.1/node_relu6_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="5512" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3944" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1232,31 +1232,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1264,17 +1264,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="83" name="Constant_313809" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="5896" size="864" />
+		<layer id="83" name="Constant_313813" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1282,11 +1282,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="84" name="Convert_313810" type="Convert" version="opset1">
+		<layer id="84" name="Convert_313814" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1295,7 +1295,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1303,11 +1303,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="85" name="Constant_313811" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="6760" size="384" />
+		<layer id="85" name="Constant_313815" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1319,14 +1319,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1335,7 +1335,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1348,12 +1348,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1363,18 +1363,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="88" name="Reshape_348" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="7144" size="384" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="4624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1385,13 +1385,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1399,7 +1399,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_5">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1411,7 +1411,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1419,7 +1419,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1431,7 +1431,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1439,7 +1439,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_3">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1474,7 +1474,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1486,29 +1486,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="97" name="Constant_313813" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 96, 1, 1" offset="7528" size="2304" />
+		<layer id="97" name="Constant_313817" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="98" name="Convert_313814" type="Convert" version="opset1">
+		<layer id="98" name="Convert_313818" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1516,14 +1516,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="99" name="Constant_313815" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="9832" size="96" />
+		<layer id="99" name="Constant_313819" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -1538,7 +1538,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1552,7 +1552,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1563,13 +1563,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>24</dim>
-					<dim>96</dim>
+					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1584,7 +1584,7 @@
 			</output>
 		</layer>
 		<layer id="102" name="Reshape_364" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="9928" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="5840" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -1620,25 +1620,25 @@
 			</output>
 		</layer>
 		<layer id="104" name="blocks.1.project/node_conv2d_6/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="10024" size="4" />
+			<data element_type="f32" shape="" offset="5936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="105" name="blocks.1.project/node_conv2d_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="10028" size="4" />
+			<data element_type="f32" shape="" offset="5940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="106" name="blocks.1.project/node_conv2d_6/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="10024" size="4" />
+			<data element_type="f32" shape="" offset="5936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="107" name="blocks.1.project/node_conv2d_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="10028" size="4" />
+			<data element_type="f32" shape="" offset="5940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -1666,22 +1666,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="109" name="Constant_313817" type="Const" version="opset1">
-			<data element_type="i8" shape="144, 24, 1, 1" offset="10032" size="3456" />
+		<layer id="109" name="Constant_313821" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="110" name="Convert_313818" type="Convert" version="opset1">
+		<layer id="110" name="Convert_313822" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1689,18 +1689,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Constant_313819" type="Const" version="opset1">
-			<data element_type="f32" shape="144, 1, 1, 1" offset="13488" size="576" />
+		<layer id="111" name="Constant_313823" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1711,13 +1711,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1725,7 +1725,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1742,7 +1742,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1751,18 +1751,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="114" name="Reshape_378" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="14064" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="8184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1773,13 +1773,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1787,7 +1787,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_7">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1799,7 +1799,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1807,7 +1807,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1819,7 +1819,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -1827,51 +1827,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_4">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="118" name="blocks.2/node_relu6_4/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="14640" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="8504" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="119" name="blocks.2/node_relu6_4/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="15216" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="8824" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="120" name="blocks.2/node_relu6_4/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="14640" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="8504" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="121" name="blocks.2/node_relu6_4/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="15216" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="8824" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1882,31 +1882,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -1914,17 +1914,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="123" name="Constant_313821" type="Const" version="opset1">
-			<data element_type="i8" shape="144, 1, 1, 3, 3" offset="15792" size="1296" />
+		<layer id="123" name="Constant_313825" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1932,11 +1932,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="124" name="Convert_313822" type="Convert" version="opset1">
+		<layer id="124" name="Convert_313826" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1945,7 +1945,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1953,11 +1953,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_313823" type="Const" version="opset1">
-			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="17088" size="576" />
+		<layer id="125" name="Constant_313827" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1969,14 +1969,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -1985,7 +1985,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -1998,12 +1998,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -2013,18 +2013,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="128" name="Reshape_440" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="17664" size="576" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="10184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2035,13 +2035,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2049,7 +2049,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_8">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2061,7 +2061,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2069,7 +2069,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2081,7 +2081,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2089,7 +2089,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_5">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2124,7 +2124,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -2136,29 +2136,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="137" name="Constant_313825" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 144, 1, 1" offset="18240" size="3456" />
+		<layer id="137" name="Constant_313829" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="138" name="Convert_313826" type="Convert" version="opset1">
+		<layer id="138" name="Convert_313830" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2166,14 +2166,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="139" name="Constant_313827" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="21696" size="96" />
+		<layer id="139" name="Constant_313831" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -2188,7 +2188,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2202,7 +2202,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2213,13 +2213,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>24</dim>
-					<dim>144</dim>
+					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -2234,7 +2234,7 @@
 			</output>
 		</layer>
 		<layer id="142" name="Reshape_456" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="21792" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="12520" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2270,25 +2270,25 @@
 			</output>
 		</layer>
 		<layer id="144" name="blocks.2.project/node_conv2d_9/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21888" size="4" />
+			<data element_type="f32" shape="" offset="12616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="145" name="blocks.2.project/node_conv2d_9/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21892" size="4" />
+			<data element_type="f32" shape="" offset="12620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="146" name="blocks.2.project/node_conv2d_9/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21888" size="4" />
+			<data element_type="f32" shape="" offset="12616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="147" name="blocks.2.project/node_conv2d_9/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21892" size="4" />
+			<data element_type="f32" shape="" offset="12620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2342,25 +2342,25 @@
 			</output>
 		</layer>
 		<layer id="150" name="blocks.2/node_add_100/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21896" size="4" />
+			<data element_type="f32" shape="" offset="12624" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="151" name="blocks.2/node_add_100/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21900" size="4" />
+			<data element_type="f32" shape="" offset="12628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="152" name="blocks.2/node_add_100/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21896" size="4" />
+			<data element_type="f32" shape="" offset="12624" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="153" name="blocks.2/node_add_100/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="21900" size="4" />
+			<data element_type="f32" shape="" offset="12628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2388,8 +2388,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="155" name="Constant_313829" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 1, 1" offset="21904" size="576" />
+		<layer id="155" name="Constant_313833" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -2399,7 +2399,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="156" name="Convert_313830" type="Convert" version="opset1">
+		<layer id="156" name="Convert_313834" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2418,8 +2418,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="157" name="Constant_313831" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="22480" size="96" />
+		<layer id="157" name="Constant_313835" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -2480,7 +2480,7 @@
 			</output>
 		</layer>
 		<layer id="160" name="Reshape_1607" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="22576" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="13304" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2516,25 +2516,25 @@
 			</output>
 		</layer>
 		<layer id="162" name="lateral.1.1/node_Conv_516/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22672" size="4" />
+			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="163" name="lateral.1.1/node_Conv_516/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22676" size="4" />
+			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="164" name="lateral.1.1/node_Conv_516/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22672" size="4" />
+			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="165" name="lateral.1.1/node_Conv_516/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22676" size="4" />
+			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2569,7 +2569,7 @@
 			</output>
 		</layer>
 		<layer id="168" name="rough/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22680" size="4" />
+			<data element_type="f32" shape="" offset="13408" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2581,7 +2581,7 @@
 			</output>
 		</layer>
 		<layer id="170" name="rough/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22680" size="4" />
+			<data element_type="f32" shape="" offset="13408" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2608,7 +2608,7 @@
 			</output>
 		</layer>
 		<layer id="172" name="val_0" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="22684" size="8" />
+			<data element_type="i64" shape="1" offset="13412" size="8" />
 			<output>
 				<port id="0" precision="I64" names="val_0">
 					<dim>1</dim>
@@ -2636,7 +2636,7 @@
 			</output>
 		</layer>
 		<layer id="174" name="scalar_tensor_default" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22692" size="4" />
+			<data element_type="f32" shape="" offset="13420" size="4" />
 			<output>
 				<port id="0" precision="FP32" names="scalar_tensor_default" />
 			</output>
@@ -2662,7 +2662,7 @@
 			</output>
 		</layer>
 		<layer id="176" name="scalar_tensor_default_1" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22696" size="4" />
+			<data element_type="f32" shape="" offset="13424" size="4" />
 			<output>
 				<port id="0" precision="FP32" names="scalar_tensor_default_1" />
 			</output>
@@ -2688,7 +2688,7 @@
 			</output>
 		</layer>
 		<layer id="178" name="guide.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 6, 6" offset="22700" size="2304" />
+			<data element_type="f32" shape="16, 1, 6, 6" offset="13428" size="2304" />
 			<output>
 				<port id="0" precision="FP32" names="guide.weight">
 					<dim>16</dim>
@@ -2724,7 +2724,7 @@
 			</output>
 		</layer>
 		<layer id="180" name="Reshape_170" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="25004" size="64" />
+			<data element_type="f32" shape="1, 16, 1, 1" offset="15732" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2784,7 +2784,7 @@
 			</output>
 		</layer>
 		<layer id="184" name="/node_relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25068" size="4" />
+			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2796,7 +2796,7 @@
 			</output>
 		</layer>
 		<layer id="186" name="/node_relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25068" size="4" />
+			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -2824,8 +2824,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="188" name="Constant_313833" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 16, 1, 1" offset="25072" size="384" />
+		<layer id="188" name="Constant_313837" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 16, 1, 1" offset="15800" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -2835,7 +2835,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="189" name="Convert_313834" type="Convert" version="opset1">
+		<layer id="189" name="Convert_313838" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2854,8 +2854,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="190" name="Constant_313835" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="25456" size="96" />
+		<layer id="190" name="Constant_313839" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="16184" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -2916,7 +2916,7 @@
 			</output>
 		</layer>
 		<layer id="193" name="Reshape_1663" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="25552" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="16280" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2952,25 +2952,25 @@
 			</output>
 		</layer>
 		<layer id="195" name="to_decoder.0/node_conv2d_56/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25648" size="4" />
+			<data element_type="f32" shape="" offset="16376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="196" name="to_decoder.0/node_conv2d_56/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25652" size="4" />
+			<data element_type="f32" shape="" offset="16380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="197" name="to_decoder.0/node_conv2d_56/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25648" size="4" />
+			<data element_type="f32" shape="" offset="16376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="198" name="to_decoder.0/node_conv2d_56/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25652" size="4" />
+			<data element_type="f32" shape="" offset="16380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3024,25 +3024,25 @@
 			</output>
 		</layer>
 		<layer id="201" name="/node_add_420/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25656" size="4" />
+			<data element_type="f32" shape="" offset="16384" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="202" name="/node_add_420/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25660" size="4" />
+			<data element_type="f32" shape="" offset="16388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="203" name="/node_add_420/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25656" size="4" />
+			<data element_type="f32" shape="" offset="16384" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="204" name="/node_add_420/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25660" size="4" />
+			<data element_type="f32" shape="" offset="16388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3145,7 +3145,7 @@
 			</output>
 		</layer>
 		<layer id="211" name="/node_div_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25664" size="4" />
+			<data element_type="f32" shape="" offset="16392" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3157,7 +3157,7 @@
 			</output>
 		</layer>
 		<layer id="213" name="/node_div_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25664" size="4" />
+			<data element_type="f32" shape="" offset="16392" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3185,8 +3185,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="215" name="Constant_313837" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 4, 4, 4" offset="25668" size="1024" />
+		<layer id="215" name="Constant_313841" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 4, 4, 4" offset="16396" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3196,7 +3196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="216" name="Convert_313838" type="Convert" version="opset1">
+		<layer id="216" name="Convert_313842" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3215,8 +3215,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="217" name="Constant_313839" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="26692" size="64" />
+		<layer id="217" name="Constant_313843" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="17420" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3277,7 +3277,7 @@
 			</output>
 		</layer>
 		<layer id="220" name="Reshape_567" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="26756" size="64" />
+			<data element_type="f32" shape="1, 16, 1, 1" offset="17484" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3313,25 +3313,25 @@
 			</output>
 		</layer>
 		<layer id="222" name="cues.1/node_Conv_502/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="26820" size="4" />
+			<data element_type="f32" shape="" offset="17548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="223" name="cues.1/node_Conv_502/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="26824" size="4" />
+			<data element_type="f32" shape="" offset="17552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="224" name="cues.1/node_Conv_502/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="26820" size="4" />
+			<data element_type="f32" shape="" offset="17548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="225" name="cues.1/node_Conv_502/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="26824" size="4" />
+			<data element_type="f32" shape="" offset="17552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3359,8 +3359,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="227" name="Constant_313841" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 24, 1, 1" offset="26828" size="384" />
+		<layer id="227" name="Constant_313845" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 24, 1, 1" offset="17556" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3370,7 +3370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="228" name="Convert_313842" type="Convert" version="opset1">
+		<layer id="228" name="Convert_313846" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3389,8 +3389,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="229" name="Constant_313843" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="27212" size="64" />
+		<layer id="229" name="Constant_313847" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="17940" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3451,7 +3451,7 @@
 			</output>
 		</layer>
 		<layer id="232" name="Reshape_581" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="27276" size="64" />
+			<data element_type="f32" shape="1, 16, 1, 1" offset="18004" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3487,7 +3487,7 @@
 			</output>
 		</layer>
 		<layer id="234" name="val_54" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="27340" size="4" />
+			<data element_type="f32" shape="" offset="18068" size="4" />
 			<output>
 				<port id="0" precision="FP32" names="val_54" />
 			</output>
@@ -3513,25 +3513,25 @@
 			</output>
 		</layer>
 		<layer id="236" name="/node_mul_201/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="27344" size="4" />
+			<data element_type="f32" shape="" offset="18072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="237" name="/node_mul_201/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="27348" size="4" />
+			<data element_type="f32" shape="" offset="18076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="238" name="/node_mul_201/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="27344" size="4" />
+			<data element_type="f32" shape="" offset="18072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="239" name="/node_mul_201/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="27348" size="4" />
+			<data element_type="f32" shape="" offset="18076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3609,7 +3609,7 @@
 			</output>
 		</layer>
 		<layer id="244" name="/node_relu_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25068" size="4" />
+			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3621,7 +3621,7 @@
 			</output>
 		</layer>
 		<layer id="246" name="/node_relu_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="25068" size="4" />
+			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3674,8 +3674,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="249" name="Constant_313845" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 32, 3, 3" offset="27352" size="4608" />
+		<layer id="249" name="Constant_313849" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 32, 3, 3" offset="18080" size="4608" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3685,7 +3685,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="250" name="Convert_313846" type="Convert" version="opset1">
+		<layer id="250" name="Convert_313850" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3704,8 +3704,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="251" name="Constant_313847" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="31960" size="64" />
+		<layer id="251" name="Constant_313851" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="22688" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3766,7 +3766,7 @@
 			</output>
 		</layer>
 		<layer id="254" name="Reshape_600" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="32024" size="64" />
+			<data element_type="f32" shape="1, 16, 1, 1" offset="22752" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3826,7 +3826,7 @@
 			</output>
 		</layer>
 		<layer id="258" name="/node_relu_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32088" size="4" />
+			<data element_type="f32" shape="" offset="22816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3838,7 +3838,7 @@
 			</output>
 		</layer>
 		<layer id="260" name="/node_relu_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32088" size="4" />
+			<data element_type="f32" shape="" offset="22816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -3866,8 +3866,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="262" name="Constant_313849" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 16, 1, 1" offset="32092" size="384" />
+		<layer id="262" name="Constant_313853" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 16, 1, 1" offset="22820" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -3877,7 +3877,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="263" name="Convert_313850" type="Convert" version="opset1">
+		<layer id="263" name="Convert_313854" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3896,8 +3896,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="264" name="Constant_313851" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="32476" size="96" />
+		<layer id="264" name="Constant_313855" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="23204" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -3958,25 +3958,25 @@
 			</output>
 		</layer>
 		<layer id="267" name="motion_to_decoder.0/node_Conv_523/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32572" size="4" />
+			<data element_type="f32" shape="" offset="23300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="268" name="motion_to_decoder.0/node_Conv_523/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32576" size="4" />
+			<data element_type="f32" shape="" offset="23304" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="269" name="motion_to_decoder.0/node_Conv_523/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32572" size="4" />
+			<data element_type="f32" shape="" offset="23300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="270" name="motion_to_decoder.0/node_Conv_523/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32576" size="4" />
+			<data element_type="f32" shape="" offset="23304" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4030,25 +4030,25 @@
 			</output>
 		</layer>
 		<layer id="273" name="/node_add_427/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32580" size="4" />
+			<data element_type="f32" shape="" offset="23308" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="274" name="/node_add_427/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32584" size="4" />
+			<data element_type="f32" shape="" offset="23312" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="275" name="/node_add_427/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32580" size="4" />
+			<data element_type="f32" shape="" offset="23308" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="276" name="/node_add_427/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="32584" size="4" />
+			<data element_type="f32" shape="" offset="23312" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4076,22 +4076,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="278" name="Constant_313853" type="Const" version="opset1">
-			<data element_type="i8" shape="144, 24, 1, 1" offset="32588" size="3456" />
+		<layer id="278" name="Constant_313857" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 24, 1, 1" offset="23316" size="1536" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="279" name="Convert_313854" type="Convert" version="opset1">
+		<layer id="279" name="Convert_313858" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4099,18 +4099,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="280" name="Constant_313855" type="Const" version="opset1">
-			<data element_type="f32" shape="144, 1, 1, 1" offset="36044" size="576" />
+		<layer id="280" name="Constant_313859" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="24852" size="256" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4121,13 +4121,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4135,7 +4135,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4152,7 +4152,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>24</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4161,18 +4161,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="283" name="Reshape_471" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="36620" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="25108" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4183,13 +4183,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4197,7 +4197,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_10">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4209,7 +4209,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4217,7 +4217,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4229,7 +4229,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4237,51 +4237,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_6">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="287" name="blocks.3/node_relu6_6/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="37196" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="25364" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="288" name="blocks.3/node_relu6_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="37772" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="25620" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="289" name="blocks.3/node_relu6_6/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="37196" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="25364" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="290" name="blocks.3/node_relu6_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="37772" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="25620" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4292,31 +4292,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4324,17 +4324,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="292" name="Constant_313857" type="Const" version="opset1">
-			<data element_type="i8" shape="144, 1, 1, 5, 5" offset="38348" size="3600" />
+		<layer id="292" name="Constant_313861" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="25876" size="1600" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -4342,11 +4342,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="293" name="Convert_313858" type="Convert" version="opset1">
+		<layer id="293" name="Convert_313862" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -4355,7 +4355,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -4363,11 +4363,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="294" name="Constant_313859" type="Const" version="opset1">
-			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="41948" size="576" />
+		<layer id="294" name="Constant_313863" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="27476" size="256" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4379,14 +4379,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -4395,7 +4395,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -4408,12 +4408,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -4423,18 +4423,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="297" name="Reshape_533" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 144, 1, 1" offset="42524" size="576" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="27732" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4445,13 +4445,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4459,7 +4459,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_11">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4471,7 +4471,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4479,7 +4479,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4491,7 +4491,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4499,7 +4499,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_7">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4534,7 +4534,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -4546,29 +4546,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="306" name="Constant_313861" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 144, 1, 1" offset="43100" size="5760" />
+		<layer id="306" name="Constant_313865" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 64, 1, 1" offset="27988" size="2560" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="307" name="Convert_313862" type="Convert" version="opset1">
+		<layer id="307" name="Convert_313866" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4576,14 +4576,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="308" name="Constant_313863" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="48860" size="160" />
+		<layer id="308" name="Constant_313867" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="30548" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -4598,7 +4598,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4612,7 +4612,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4623,13 +4623,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>40</dim>
-					<dim>144</dim>
+					<dim>64</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -4644,7 +4644,7 @@
 			</output>
 		</layer>
 		<layer id="311" name="Reshape_549" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="49020" size="160" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="30708" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4680,25 +4680,25 @@
 			</output>
 		</layer>
 		<layer id="313" name="blocks.3.project/node_conv2d_12/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="49180" size="4" />
+			<data element_type="f32" shape="" offset="30868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="314" name="blocks.3.project/node_conv2d_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="49184" size="4" />
+			<data element_type="f32" shape="" offset="30872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="315" name="blocks.3.project/node_conv2d_12/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="49180" size="4" />
+			<data element_type="f32" shape="" offset="30868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="316" name="blocks.3.project/node_conv2d_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="49184" size="4" />
+			<data element_type="f32" shape="" offset="30872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4726,8 +4726,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="318" name="Constant_313865" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 16, 4, 4" offset="49188" size="10240" />
+		<layer id="318" name="Constant_313869" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 16, 4, 4" offset="30876" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -4737,7 +4737,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Convert_313866" type="Convert" version="opset1">
+		<layer id="319" name="Convert_313870" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4756,8 +4756,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Constant_313867" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="59428" size="160" />
+		<layer id="320" name="Constant_313871" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="41116" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -4818,25 +4818,25 @@
 			</output>
 		</layer>
 		<layer id="323" name="to_encoder/node_Conv_511/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59588" size="4" />
+			<data element_type="f32" shape="" offset="41276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="324" name="to_encoder/node_Conv_511/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59592" size="4" />
+			<data element_type="f32" shape="" offset="41280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="325" name="to_encoder/node_Conv_511/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59588" size="4" />
+			<data element_type="f32" shape="" offset="41276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="326" name="to_encoder/node_Conv_511/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59592" size="4" />
+			<data element_type="f32" shape="" offset="41280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4890,25 +4890,25 @@
 			</output>
 		</layer>
 		<layer id="329" name="/node_add_192/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59596" size="4" />
+			<data element_type="f32" shape="" offset="41284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="330" name="/node_add_192/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59600" size="4" />
+			<data element_type="f32" shape="" offset="41288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="331" name="/node_add_192/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59596" size="4" />
+			<data element_type="f32" shape="" offset="41284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="332" name="/node_add_192/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="59600" size="4" />
+			<data element_type="f32" shape="" offset="41288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4936,8 +4936,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="334" name="Constant_313869" type="Const" version="opset1">
-			<data element_type="i8" shape="32, 16, 3, 3" offset="59604" size="4608" />
+		<layer id="334" name="Constant_313873" type="Const" version="opset1">
+			<data element_type="i8" shape="32, 16, 3, 3" offset="41292" size="4608" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>32</dim>
@@ -4947,7 +4947,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="335" name="Convert_313870" type="Convert" version="opset1">
+		<layer id="335" name="Convert_313874" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4966,8 +4966,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="336" name="Constant_313871" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 1" offset="64212" size="128" />
+		<layer id="336" name="Constant_313875" type="Const" version="opset1">
+			<data element_type="f32" shape="32, 1, 1, 1" offset="45900" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -5028,7 +5028,7 @@
 			</output>
 		</layer>
 		<layer id="339" name="Reshape_615" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="64340" size="128" />
+			<data element_type="f32" shape="1, 32, 1, 1" offset="46028" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5088,7 +5088,7 @@
 			</output>
 		</layer>
 		<layer id="343" name="/node_relu_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="64468" size="4" />
+			<data element_type="f32" shape="" offset="46156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -5100,7 +5100,7 @@
 			</output>
 		</layer>
 		<layer id="345" name="/node_relu_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="64468" size="4" />
+			<data element_type="f32" shape="" offset="46156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -5128,8 +5128,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_313873" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 32, 1, 1" offset="64472" size="1280" />
+		<layer id="347" name="Constant_313877" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 32, 1, 1" offset="46160" size="1280" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -5139,7 +5139,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="Convert_313874" type="Convert" version="opset1">
+		<layer id="348" name="Convert_313878" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5158,8 +5158,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="Constant_313875" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="65752" size="160" />
+		<layer id="349" name="Constant_313879" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="47440" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -5220,25 +5220,25 @@
 			</output>
 		</layer>
 		<layer id="352" name="motion_to_encoder/node_Conv_512/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65912" size="4" />
+			<data element_type="f32" shape="" offset="47600" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="353" name="motion_to_encoder/node_Conv_512/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65916" size="4" />
+			<data element_type="f32" shape="" offset="47604" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="354" name="motion_to_encoder/node_Conv_512/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65912" size="4" />
+			<data element_type="f32" shape="" offset="47600" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="355" name="motion_to_encoder/node_Conv_512/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65916" size="4" />
+			<data element_type="f32" shape="" offset="47604" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -5292,25 +5292,25 @@
 			</output>
 		</layer>
 		<layer id="358" name="/node_add_199/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65920" size="4" />
+			<data element_type="f32" shape="" offset="47608" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="359" name="/node_add_199/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65924" size="4" />
+			<data element_type="f32" shape="" offset="47612" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="360" name="/node_add_199/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65920" size="4" />
+			<data element_type="f32" shape="" offset="47608" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="361" name="/node_add_199/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="65924" size="4" />
+			<data element_type="f32" shape="" offset="47612" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -5338,22 +5338,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="363" name="Constant_313877" type="Const" version="opset1">
-			<data element_type="i8" shape="240, 40, 1, 1" offset="65928" size="9600" />
+		<layer id="363" name="Constant_313881" type="Const" version="opset1">
+			<data element_type="i8" shape="152, 40, 1, 1" offset="47616" size="6080" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="364" name="Convert_313878" type="Convert" version="opset1">
+		<layer id="364" name="Convert_313882" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5361,18 +5361,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="365" name="Constant_313879" type="Const" version="opset1">
-			<data element_type="f32" shape="240, 1, 1, 1" offset="75528" size="960" />
+		<layer id="365" name="Constant_313883" type="Const" version="opset1">
+			<data element_type="f32" shape="152, 1, 1, 1" offset="53696" size="608" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5383,13 +5383,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5397,7 +5397,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5414,7 +5414,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5423,18 +5423,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="368" name="Reshape_666" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="76488" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="54304" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5445,13 +5445,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5459,7 +5459,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_21">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5471,7 +5471,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5479,7 +5479,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5491,7 +5491,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5499,51 +5499,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_8">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="372" name="blocks.4/node_relu6_8/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="77448" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="54912" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="373" name="blocks.4/node_relu6_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="78408" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="55520" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="374" name="blocks.4/node_relu6_8/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="77448" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="54912" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="375" name="blocks.4/node_relu6_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="78408" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="55520" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5554,31 +5554,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5586,17 +5586,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="377" name="Constant_313881" type="Const" version="opset1">
-			<data element_type="i8" shape="240, 1, 1, 5, 5" offset="79368" size="6000" />
+		<layer id="377" name="Constant_313885" type="Const" version="opset1">
+			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="56128" size="3800" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -5604,11 +5604,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="378" name="Convert_313882" type="Convert" version="opset1">
+		<layer id="378" name="Convert_313886" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -5617,7 +5617,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -5625,11 +5625,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="379" name="Constant_313883" type="Const" version="opset1">
-			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="85368" size="960" />
+		<layer id="379" name="Constant_313887" type="Const" version="opset1">
+			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="59928" size="608" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5641,14 +5641,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -5657,7 +5657,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -5670,12 +5670,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -5685,18 +5685,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="382" name="Reshape_728" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="86328" size="960" />
+			<data element_type="f32" shape="1, 152, 1, 1" offset="60536" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5707,13 +5707,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5721,7 +5721,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_22">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5733,7 +5733,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5741,7 +5741,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5753,7 +5753,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5761,7 +5761,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_9">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5796,7 +5796,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -5808,29 +5808,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="391" name="Constant_313885" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 240, 1, 1" offset="87288" size="9600" />
+		<layer id="391" name="Constant_313889" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 152, 1, 1" offset="61144" size="6080" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="392" name="Convert_313886" type="Convert" version="opset1">
+		<layer id="392" name="Convert_313890" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5838,14 +5838,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="393" name="Constant_313887" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="96888" size="160" />
+		<layer id="393" name="Constant_313891" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="67224" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -5860,7 +5860,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5874,7 +5874,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5885,13 +5885,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>40</dim>
-					<dim>240</dim>
+					<dim>152</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -5906,7 +5906,7 @@
 			</output>
 		</layer>
 		<layer id="396" name="Reshape_744" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="97048" size="160" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="67384" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5942,25 +5942,25 @@
 			</output>
 		</layer>
 		<layer id="398" name="blocks.4.project/node_conv2d_23/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97208" size="4" />
+			<data element_type="f32" shape="" offset="67544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="399" name="blocks.4.project/node_conv2d_23/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97212" size="4" />
+			<data element_type="f32" shape="" offset="67548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="400" name="blocks.4.project/node_conv2d_23/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97208" size="4" />
+			<data element_type="f32" shape="" offset="67544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="401" name="blocks.4.project/node_conv2d_23/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97212" size="4" />
+			<data element_type="f32" shape="" offset="67548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6014,25 +6014,25 @@
 			</output>
 		</layer>
 		<layer id="404" name="blocks.4/node_add_218/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97216" size="4" />
+			<data element_type="f32" shape="" offset="67552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="405" name="blocks.4/node_add_218/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97220" size="4" />
+			<data element_type="f32" shape="" offset="67556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="406" name="blocks.4/node_add_218/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97216" size="4" />
+			<data element_type="f32" shape="" offset="67552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="407" name="blocks.4/node_add_218/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="97220" size="4" />
+			<data element_type="f32" shape="" offset="67556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6060,8 +6060,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="409" name="Constant_313889" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 40, 1, 1" offset="97224" size="1920" />
+		<layer id="409" name="Constant_313893" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 40, 1, 1" offset="67560" size="1920" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6071,7 +6071,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="410" name="Convert_313890" type="Convert" version="opset1">
+		<layer id="410" name="Convert_313894" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6090,8 +6090,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="411" name="Constant_313891" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="99144" size="192" />
+		<layer id="411" name="Constant_313895" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="69480" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6152,7 +6152,7 @@
 			</output>
 		</layer>
 		<layer id="414" name="Reshape_1621" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="99336" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="69672" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6188,25 +6188,25 @@
 			</output>
 		</layer>
 		<layer id="416" name="lateral.2.1/node_Conv_518/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99528" size="4" />
+			<data element_type="f32" shape="" offset="69864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="417" name="lateral.2.1/node_Conv_518/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99532" size="4" />
+			<data element_type="f32" shape="" offset="69868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="418" name="lateral.2.1/node_Conv_518/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99528" size="4" />
+			<data element_type="f32" shape="" offset="69864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="419" name="lateral.2.1/node_Conv_518/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99532" size="4" />
+			<data element_type="f32" shape="" offset="69868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6260,7 +6260,7 @@
 			</output>
 		</layer>
 		<layer id="423" name="/node_avg_pool2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99536" size="4" />
+			<data element_type="f32" shape="" offset="69872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6272,7 +6272,7 @@
 			</output>
 		</layer>
 		<layer id="425" name="/node_avg_pool2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="99536" size="4" />
+			<data element_type="f32" shape="" offset="69872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6300,8 +6300,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="427" name="Constant_313893" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 16, 1, 1" offset="99540" size="768" />
+		<layer id="427" name="Constant_313897" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 16, 1, 1" offset="69876" size="768" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6311,7 +6311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="428" name="Convert_313894" type="Convert" version="opset1">
+		<layer id="428" name="Convert_313898" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6330,8 +6330,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="429" name="Constant_313895" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="100308" size="192" />
+		<layer id="429" name="Constant_313899" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="70644" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6392,7 +6392,7 @@
 			</output>
 		</layer>
 		<layer id="432" name="Reshape_1682" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="100500" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="70836" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6428,25 +6428,25 @@
 			</output>
 		</layer>
 		<layer id="434" name="to_decoder.1/node_conv2d_58/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100692" size="4" />
+			<data element_type="f32" shape="" offset="71028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="435" name="to_decoder.1/node_conv2d_58/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100696" size="4" />
+			<data element_type="f32" shape="" offset="71032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="436" name="to_decoder.1/node_conv2d_58/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100692" size="4" />
+			<data element_type="f32" shape="" offset="71028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="437" name="to_decoder.1/node_conv2d_58/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100696" size="4" />
+			<data element_type="f32" shape="" offset="71032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6500,25 +6500,25 @@
 			</output>
 		</layer>
 		<layer id="440" name="/node_add_437/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100700" size="4" />
+			<data element_type="f32" shape="" offset="71036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="441" name="/node_add_437/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100704" size="4" />
+			<data element_type="f32" shape="" offset="71040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="442" name="/node_add_437/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100700" size="4" />
+			<data element_type="f32" shape="" offset="71036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="443" name="/node_add_437/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="100704" size="4" />
+			<data element_type="f32" shape="" offset="71040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6546,8 +6546,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Constant_313897" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 1, 1" offset="100708" size="1536" />
+		<layer id="445" name="Constant_313901" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 1, 1" offset="71044" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6557,7 +6557,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="Convert_313898" type="Convert" version="opset1">
+		<layer id="446" name="Convert_313902" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6576,8 +6576,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="447" name="Constant_313899" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="102244" size="192" />
+		<layer id="447" name="Constant_313903" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="72580" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6638,25 +6638,25 @@
 			</output>
 		</layer>
 		<layer id="450" name="motion_to_decoder.1/node_Conv_524/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102436" size="4" />
+			<data element_type="f32" shape="" offset="72772" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="451" name="motion_to_decoder.1/node_Conv_524/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102440" size="4" />
+			<data element_type="f32" shape="" offset="72776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="452" name="motion_to_decoder.1/node_Conv_524/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102436" size="4" />
+			<data element_type="f32" shape="" offset="72772" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="453" name="motion_to_decoder.1/node_Conv_524/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102440" size="4" />
+			<data element_type="f32" shape="" offset="72776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6710,25 +6710,25 @@
 			</output>
 		</layer>
 		<layer id="456" name="/node_add_444/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102444" size="4" />
+			<data element_type="f32" shape="" offset="72780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="457" name="/node_add_444/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102448" size="4" />
+			<data element_type="f32" shape="" offset="72784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="458" name="/node_add_444/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102444" size="4" />
+			<data element_type="f32" shape="" offset="72780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="459" name="/node_add_444/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="102448" size="4" />
+			<data element_type="f32" shape="" offset="72784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6756,22 +6756,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="461" name="Constant_313901" type="Const" version="opset1">
-			<data element_type="i8" shape="240, 40, 1, 1" offset="102452" size="9600" />
+		<layer id="461" name="Constant_313905" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 40, 1, 1" offset="72788" size="4800" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="462" name="Convert_313902" type="Convert" version="opset1">
+		<layer id="462" name="Convert_313906" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -6779,18 +6779,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="463" name="Constant_313903" type="Const" version="opset1">
-			<data element_type="f32" shape="240, 1, 1, 1" offset="112052" size="960" />
+		<layer id="463" name="Constant_313907" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1" offset="77588" size="480" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -6801,13 +6801,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -6815,7 +6815,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -6832,7 +6832,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>40</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -6841,18 +6841,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="466" name="Reshape_759" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="113012" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="78068" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -6863,13 +6863,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -6877,7 +6877,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_24">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -6889,7 +6889,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -6897,7 +6897,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -6909,7 +6909,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -6917,51 +6917,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_10">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="470" name="blocks.5/node_relu6_10/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="113972" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="78548" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="471" name="blocks.5/node_relu6_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="114932" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79028" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="472" name="blocks.5/node_relu6_10/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="113972" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="78548" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="473" name="blocks.5/node_relu6_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="114932" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79028" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -6972,31 +6972,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7004,17 +7004,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="475" name="Constant_313905" type="Const" version="opset1">
-			<data element_type="i8" shape="240, 1, 1, 3, 3" offset="115892" size="2160" />
+		<layer id="475" name="Constant_313909" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="79508" size="1080" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7022,11 +7022,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="476" name="Convert_313906" type="Convert" version="opset1">
+		<layer id="476" name="Convert_313910" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7035,7 +7035,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7043,11 +7043,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="477" name="Constant_313907" type="Const" version="opset1">
-			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="118052" size="960" />
+		<layer id="477" name="Constant_313911" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="80588" size="480" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7059,14 +7059,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7075,7 +7075,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7088,12 +7088,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7103,18 +7103,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="480" name="Reshape_821" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 240, 1, 1" offset="119012" size="960" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="81068" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7125,13 +7125,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7139,7 +7139,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_25">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7151,7 +7151,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7159,7 +7159,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7171,7 +7171,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7179,7 +7179,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_11">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7214,7 +7214,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7226,29 +7226,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="489" name="Constant_313909" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 240, 1, 1" offset="119972" size="19200" />
+		<layer id="489" name="Constant_313913" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 120, 1, 1" offset="81548" size="9600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="490" name="Convert_313910" type="Convert" version="opset1">
+		<layer id="490" name="Convert_313914" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7256,14 +7256,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="491" name="Constant_313911" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="139172" size="320" />
+		<layer id="491" name="Constant_313915" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="91148" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -7278,7 +7278,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7292,7 +7292,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7303,13 +7303,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>240</dim>
+					<dim>120</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7324,7 +7324,7 @@
 			</output>
 		</layer>
 		<layer id="494" name="Reshape_837" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="139492" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="91468" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7360,25 +7360,25 @@
 			</output>
 		</layer>
 		<layer id="496" name="blocks.5.project/node_conv2d_26/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="139812" size="4" />
+			<data element_type="f32" shape="" offset="91788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="497" name="blocks.5.project/node_conv2d_26/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="139816" size="4" />
+			<data element_type="f32" shape="" offset="91792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="498" name="blocks.5.project/node_conv2d_26/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="139812" size="4" />
+			<data element_type="f32" shape="" offset="91788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="499" name="blocks.5.project/node_conv2d_26/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="139816" size="4" />
+			<data element_type="f32" shape="" offset="91792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -7406,22 +7406,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="501" name="Constant_313913" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 80, 1, 1" offset="139820" size="38400" />
+		<layer id="501" name="Constant_313917" type="Const" version="opset1">
+			<data element_type="i8" shape="264, 80, 1, 1" offset="91796" size="21120" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="502" name="Convert_313914" type="Convert" version="opset1">
+		<layer id="502" name="Convert_313918" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7429,18 +7429,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="503" name="Constant_313915" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1" offset="178220" size="1920" />
+		<layer id="503" name="Constant_313919" type="Const" version="opset1">
+			<data element_type="f32" shape="264, 1, 1, 1" offset="112916" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7451,13 +7451,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7465,7 +7465,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7482,7 +7482,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7491,18 +7491,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="506" name="Reshape_851" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="180140" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="113972" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7513,13 +7513,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7527,7 +7527,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_27">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7539,7 +7539,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7547,7 +7547,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7559,7 +7559,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7567,51 +7567,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_12">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="510" name="blocks.6/node_relu6_12/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="182060" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="115028" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="511" name="blocks.6/node_relu6_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="183980" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="116084" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="512" name="blocks.6/node_relu6_12/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="182060" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="115028" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="513" name="blocks.6/node_relu6_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="183980" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="116084" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7622,31 +7622,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7654,17 +7654,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="515" name="Constant_313917" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="185900" size="4320" />
+		<layer id="515" name="Constant_313921" type="Const" version="opset1">
+			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="117140" size="2376" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7672,11 +7672,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="516" name="Convert_313918" type="Convert" version="opset1">
+		<layer id="516" name="Convert_313922" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7685,7 +7685,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7693,11 +7693,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="517" name="Constant_313919" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="190220" size="1920" />
+		<layer id="517" name="Constant_313923" type="Const" version="opset1">
+			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="119516" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7709,14 +7709,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -7725,7 +7725,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7738,12 +7738,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -7753,18 +7753,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="520" name="Reshape_913" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="192140" size="1920" />
+			<data element_type="f32" shape="1, 264, 1, 1" offset="120572" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7775,13 +7775,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7789,7 +7789,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_28">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7801,7 +7801,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7809,7 +7809,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7821,7 +7821,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7829,7 +7829,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_13">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7864,7 +7864,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -7876,29 +7876,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="529" name="Constant_313921" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 480, 1, 1" offset="194060" size="38400" />
+		<layer id="529" name="Constant_313925" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 264, 1, 1" offset="121628" size="21120" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="Convert_313922" type="Convert" version="opset1">
+		<layer id="530" name="Convert_313926" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7906,14 +7906,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="531" name="Constant_313923" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="232460" size="320" />
+		<layer id="531" name="Constant_313927" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="142748" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -7928,7 +7928,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7942,7 +7942,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7953,13 +7953,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>264</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -7974,7 +7974,7 @@
 			</output>
 		</layer>
 		<layer id="534" name="Reshape_929" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="232780" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="143068" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8010,25 +8010,25 @@
 			</output>
 		</layer>
 		<layer id="536" name="blocks.6.project/node_conv2d_29/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233100" size="4" />
+			<data element_type="f32" shape="" offset="143388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="537" name="blocks.6.project/node_conv2d_29/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233104" size="4" />
+			<data element_type="f32" shape="" offset="143392" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="538" name="blocks.6.project/node_conv2d_29/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233100" size="4" />
+			<data element_type="f32" shape="" offset="143388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="539" name="blocks.6.project/node_conv2d_29/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233104" size="4" />
+			<data element_type="f32" shape="" offset="143392" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8082,25 +8082,25 @@
 			</output>
 		</layer>
 		<layer id="542" name="blocks.6/node_add_255/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233108" size="4" />
+			<data element_type="f32" shape="" offset="143396" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="543" name="blocks.6/node_add_255/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233112" size="4" />
+			<data element_type="f32" shape="" offset="143400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="544" name="blocks.6/node_add_255/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233108" size="4" />
+			<data element_type="f32" shape="" offset="143396" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="545" name="blocks.6/node_add_255/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="233112" size="4" />
+			<data element_type="f32" shape="" offset="143400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8128,22 +8128,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="547" name="Constant_313925" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 80, 1, 1" offset="233116" size="38400" />
+		<layer id="547" name="Constant_313929" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 80, 1, 1" offset="143404" size="19840" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="548" name="Convert_313926" type="Convert" version="opset1">
+		<layer id="548" name="Convert_313930" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8151,18 +8151,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="549" name="Constant_313927" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1" offset="271516" size="1920" />
+		<layer id="549" name="Constant_313931" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1" offset="163244" size="992" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8173,13 +8173,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8187,7 +8187,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8204,7 +8204,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8213,18 +8213,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="552" name="Reshape_944" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="273436" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="164236" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8235,13 +8235,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8249,7 +8249,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_30">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8261,7 +8261,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8269,7 +8269,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8281,7 +8281,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8289,51 +8289,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_14">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="556" name="blocks.7/node_relu6_14/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="275356" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="165228" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="557" name="blocks.7/node_relu6_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="277276" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="166220" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="558" name="blocks.7/node_relu6_14/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="275356" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="165228" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="559" name="blocks.7/node_relu6_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="277276" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="166220" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8344,31 +8344,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8376,17 +8376,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="561" name="Constant_313929" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="279196" size="4320" />
+		<layer id="561" name="Constant_313933" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="167212" size="2232" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8394,11 +8394,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="562" name="Convert_313930" type="Convert" version="opset1">
+		<layer id="562" name="Convert_313934" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8407,7 +8407,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8415,11 +8415,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="563" name="Constant_313931" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="283516" size="1920" />
+		<layer id="563" name="Constant_313935" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="169444" size="992" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8431,14 +8431,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8447,7 +8447,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8460,12 +8460,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8475,18 +8475,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="566" name="Reshape_1006" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="285436" size="1920" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="170436" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8497,13 +8497,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8511,7 +8511,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_31">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8523,7 +8523,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8531,7 +8531,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8543,7 +8543,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8551,7 +8551,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_15">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8586,7 +8586,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8598,29 +8598,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="575" name="Constant_313933" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 480, 1, 1" offset="287356" size="38400" />
+		<layer id="575" name="Constant_313937" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 248, 1, 1" offset="171428" size="19840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="576" name="Convert_313934" type="Convert" version="opset1">
+		<layer id="576" name="Convert_313938" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8628,14 +8628,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="577" name="Constant_313935" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="325756" size="320" />
+		<layer id="577" name="Constant_313939" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="191268" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -8650,7 +8650,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8664,7 +8664,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8675,13 +8675,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>480</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8696,7 +8696,7 @@
 			</output>
 		</layer>
 		<layer id="580" name="Reshape_1022" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="326076" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="191588" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8732,25 +8732,25 @@
 			</output>
 		</layer>
 		<layer id="582" name="blocks.7.project/node_conv2d_32/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326396" size="4" />
+			<data element_type="f32" shape="" offset="191908" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="583" name="blocks.7.project/node_conv2d_32/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326400" size="4" />
+			<data element_type="f32" shape="" offset="191912" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="584" name="blocks.7.project/node_conv2d_32/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326396" size="4" />
+			<data element_type="f32" shape="" offset="191908" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="585" name="blocks.7.project/node_conv2d_32/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326400" size="4" />
+			<data element_type="f32" shape="" offset="191912" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8804,25 +8804,25 @@
 			</output>
 		</layer>
 		<layer id="588" name="blocks.7/node_add_274/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326404" size="4" />
+			<data element_type="f32" shape="" offset="191916" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="589" name="blocks.7/node_add_274/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326408" size="4" />
+			<data element_type="f32" shape="" offset="191920" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="590" name="blocks.7/node_add_274/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326404" size="4" />
+			<data element_type="f32" shape="" offset="191916" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="591" name="blocks.7/node_add_274/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="326408" size="4" />
+			<data element_type="f32" shape="" offset="191920" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8850,22 +8850,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="593" name="Constant_313937" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 80, 1, 1" offset="326412" size="38400" />
+		<layer id="593" name="Constant_313941" type="Const" version="opset1">
+			<data element_type="i8" shape="224, 80, 1, 1" offset="191924" size="17920" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="594" name="Convert_313938" type="Convert" version="opset1">
+		<layer id="594" name="Convert_313942" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8873,18 +8873,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="595" name="Constant_313939" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1" offset="364812" size="1920" />
+		<layer id="595" name="Constant_313943" type="Const" version="opset1">
+			<data element_type="f32" shape="224, 1, 1, 1" offset="209844" size="896" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8895,13 +8895,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8909,7 +8909,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8926,7 +8926,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8935,18 +8935,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="598" name="Reshape_1037" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="366732" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="210740" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8957,13 +8957,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8971,7 +8971,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_33">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8983,7 +8983,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8991,7 +8991,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9003,7 +9003,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9011,51 +9011,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_16">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="602" name="blocks.8/node_relu6_16/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="368652" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="211636" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="603" name="blocks.8/node_relu6_16/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="370572" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="212532" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="604" name="blocks.8/node_relu6_16/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="368652" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="211636" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="605" name="blocks.8/node_relu6_16/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="370572" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="212532" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9066,31 +9066,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9098,17 +9098,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="607" name="Constant_313941" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="372492" size="12000" />
+		<layer id="607" name="Constant_313945" type="Const" version="opset1">
+			<data element_type="i8" shape="224, 1, 1, 5, 5" offset="213428" size="5600" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9116,11 +9116,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="608" name="Convert_313942" type="Convert" version="opset1">
+		<layer id="608" name="Convert_313946" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9129,7 +9129,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9137,11 +9137,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="609" name="Constant_313943" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="384492" size="1920" />
+		<layer id="609" name="Constant_313947" type="Const" version="opset1">
+			<data element_type="f32" shape="224, 1, 1, 1, 1" offset="219028" size="896" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9153,14 +9153,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9169,7 +9169,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9182,12 +9182,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9197,18 +9197,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="612" name="Reshape_1099" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="386412" size="1920" />
+			<data element_type="f32" shape="1, 224, 1, 1" offset="219924" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9219,13 +9219,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9233,7 +9233,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_34">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9245,7 +9245,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9253,7 +9253,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9265,7 +9265,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9273,7 +9273,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_17">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9308,7 +9308,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9320,29 +9320,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="621" name="Constant_313945" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 480, 1, 1" offset="388332" size="53760" />
+		<layer id="621" name="Constant_313949" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 224, 1, 1" offset="220820" size="25088" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="622" name="Convert_313946" type="Convert" version="opset1">
+		<layer id="622" name="Convert_313950" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9350,14 +9350,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="623" name="Constant_313947" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="442092" size="448" />
+		<layer id="623" name="Constant_313951" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="245908" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -9372,7 +9372,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9386,7 +9386,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9397,13 +9397,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>480</dim>
+					<dim>224</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9418,7 +9418,7 @@
 			</output>
 		</layer>
 		<layer id="626" name="Reshape_1115" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="442540" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="246356" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9454,25 +9454,25 @@
 			</output>
 		</layer>
 		<layer id="628" name="blocks.8.project/node_conv2d_35/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442988" size="4" />
+			<data element_type="f32" shape="" offset="246804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="629" name="blocks.8.project/node_conv2d_35/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442992" size="4" />
+			<data element_type="f32" shape="" offset="246808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="630" name="blocks.8.project/node_conv2d_35/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442988" size="4" />
+			<data element_type="f32" shape="" offset="246804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="631" name="blocks.8.project/node_conv2d_35/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442992" size="4" />
+			<data element_type="f32" shape="" offset="246808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -9500,22 +9500,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="633" name="Constant_313949" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="442996" size="75264" />
+		<layer id="633" name="Constant_313953" type="Const" version="opset1">
+			<data element_type="i8" shape="368, 112, 1, 1" offset="246812" size="41216" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="634" name="Convert_313950" type="Convert" version="opset1">
+		<layer id="634" name="Convert_313954" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9523,18 +9523,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="635" name="Constant_313951" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="518260" size="2688" />
+		<layer id="635" name="Constant_313955" type="Const" version="opset1">
+			<data element_type="f32" shape="368, 1, 1, 1" offset="288028" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9545,13 +9545,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9559,7 +9559,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9576,7 +9576,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9585,18 +9585,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="638" name="Reshape_1129" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="520948" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="289500" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9607,13 +9607,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9621,7 +9621,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_36">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9633,7 +9633,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9641,7 +9641,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9653,7 +9653,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9661,51 +9661,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_18">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="642" name="blocks.9/node_relu6_18/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="523636" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="290972" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="643" name="blocks.9/node_relu6_18/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="526324" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="292444" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="644" name="blocks.9/node_relu6_18/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="523636" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="290972" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="645" name="blocks.9/node_relu6_18/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="526324" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="292444" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9716,31 +9716,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9748,17 +9748,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="647" name="Constant_313953" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="529012" size="16800" />
+		<layer id="647" name="Constant_313957" type="Const" version="opset1">
+			<data element_type="i8" shape="368, 1, 1, 5, 5" offset="293916" size="9200" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9766,11 +9766,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Convert_313954" type="Convert" version="opset1">
+		<layer id="648" name="Convert_313958" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9779,7 +9779,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9787,11 +9787,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="649" name="Constant_313955" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="545812" size="2688" />
+		<layer id="649" name="Constant_313959" type="Const" version="opset1">
+			<data element_type="f32" shape="368, 1, 1, 1, 1" offset="303116" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9803,14 +9803,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9819,7 +9819,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9832,12 +9832,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -9847,18 +9847,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="652" name="Reshape_1191" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="548500" size="2688" />
+			<data element_type="f32" shape="1, 368, 1, 1" offset="304588" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9869,13 +9869,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9883,7 +9883,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_37">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9895,7 +9895,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9903,7 +9903,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9915,7 +9915,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9923,7 +9923,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_19">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9958,7 +9958,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9970,29 +9970,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="661" name="Constant_313957" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 672, 1, 1" offset="551188" size="75264" />
+		<layer id="661" name="Constant_313961" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 368, 1, 1" offset="306060" size="41216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Convert_313958" type="Convert" version="opset1">
+		<layer id="662" name="Convert_313962" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10000,14 +10000,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="663" name="Constant_313959" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="626452" size="448" />
+		<layer id="663" name="Constant_313963" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="347276" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10022,7 +10022,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10036,7 +10036,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10047,13 +10047,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>368</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10068,7 +10068,7 @@
 			</output>
 		</layer>
 		<layer id="666" name="Reshape_1207" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="626900" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="347724" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10104,25 +10104,25 @@
 			</output>
 		</layer>
 		<layer id="668" name="blocks.9.project/node_conv2d_38/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627348" size="4" />
+			<data element_type="f32" shape="" offset="348172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="669" name="blocks.9.project/node_conv2d_38/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627352" size="4" />
+			<data element_type="f32" shape="" offset="348176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="670" name="blocks.9.project/node_conv2d_38/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627348" size="4" />
+			<data element_type="f32" shape="" offset="348172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="671" name="blocks.9.project/node_conv2d_38/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627352" size="4" />
+			<data element_type="f32" shape="" offset="348176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10176,25 +10176,25 @@
 			</output>
 		</layer>
 		<layer id="674" name="blocks.9/node_add_308/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627356" size="4" />
+			<data element_type="f32" shape="" offset="348180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="675" name="blocks.9/node_add_308/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627360" size="4" />
+			<data element_type="f32" shape="" offset="348184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="676" name="blocks.9/node_add_308/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627356" size="4" />
+			<data element_type="f32" shape="" offset="348180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="677" name="blocks.9/node_add_308/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="627360" size="4" />
+			<data element_type="f32" shape="" offset="348184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10222,22 +10222,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Constant_313961" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="627364" size="75264" />
+		<layer id="679" name="Constant_313965" type="Const" version="opset1">
+			<data element_type="i8" shape="344, 112, 1, 1" offset="348188" size="38528" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="680" name="Convert_313962" type="Convert" version="opset1">
+		<layer id="680" name="Convert_313966" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10245,18 +10245,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="681" name="Constant_313963" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="702628" size="2688" />
+		<layer id="681" name="Constant_313967" type="Const" version="opset1">
+			<data element_type="f32" shape="344, 1, 1, 1" offset="386716" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10267,13 +10267,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10281,7 +10281,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10298,7 +10298,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10307,18 +10307,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="684" name="Reshape_1222" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="705316" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="388092" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10329,13 +10329,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10343,7 +10343,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_39">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10355,7 +10355,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10363,7 +10363,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10375,7 +10375,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10383,51 +10383,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_20">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="688" name="blocks.10/node_relu6_20/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="708004" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="389468" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="689" name="blocks.10/node_relu6_20/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="710692" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="390844" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="690" name="blocks.10/node_relu6_20/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="708004" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="389468" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="691" name="blocks.10/node_relu6_20/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="710692" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="390844" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10438,31 +10438,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10470,17 +10470,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Constant_313965" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="713380" size="16800" />
+		<layer id="693" name="Constant_313969" type="Const" version="opset1">
+			<data element_type="i8" shape="344, 1, 1, 5, 5" offset="392220" size="8600" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10488,11 +10488,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="694" name="Convert_313966" type="Convert" version="opset1">
+		<layer id="694" name="Convert_313970" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10501,7 +10501,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10509,11 +10509,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="695" name="Constant_313967" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="730180" size="2688" />
+		<layer id="695" name="Constant_313971" type="Const" version="opset1">
+			<data element_type="f32" shape="344, 1, 1, 1, 1" offset="400820" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10525,14 +10525,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10541,7 +10541,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10554,12 +10554,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10569,18 +10569,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="698" name="Reshape_1284" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="732868" size="2688" />
+			<data element_type="f32" shape="1, 344, 1, 1" offset="402196" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10591,13 +10591,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10605,7 +10605,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_40">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10617,7 +10617,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10625,7 +10625,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10637,7 +10637,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10645,7 +10645,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_21">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10680,7 +10680,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10692,29 +10692,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="707" name="Constant_313969" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 672, 1, 1" offset="735556" size="75264" />
+		<layer id="707" name="Constant_313973" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 344, 1, 1" offset="403572" size="38528" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="708" name="Convert_313970" type="Convert" version="opset1">
+		<layer id="708" name="Convert_313974" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10722,14 +10722,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="709" name="Constant_313971" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="810820" size="448" />
+		<layer id="709" name="Constant_313975" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="442100" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10744,7 +10744,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10758,7 +10758,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10769,13 +10769,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>672</dim>
+					<dim>344</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10790,7 +10790,7 @@
 			</output>
 		</layer>
 		<layer id="712" name="Reshape_1300" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="811268" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="442548" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10826,25 +10826,25 @@
 			</output>
 		</layer>
 		<layer id="714" name="blocks.10.project/node_conv2d_41/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811716" size="4" />
+			<data element_type="f32" shape="" offset="442996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="715" name="blocks.10.project/node_conv2d_41/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811720" size="4" />
+			<data element_type="f32" shape="" offset="443000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="716" name="blocks.10.project/node_conv2d_41/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811716" size="4" />
+			<data element_type="f32" shape="" offset="442996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="717" name="blocks.10.project/node_conv2d_41/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811720" size="4" />
+			<data element_type="f32" shape="" offset="443000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10898,25 +10898,25 @@
 			</output>
 		</layer>
 		<layer id="720" name="blocks.10/node_add_327/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811724" size="4" />
+			<data element_type="f32" shape="" offset="443004" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="721" name="blocks.10/node_add_327/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811728" size="4" />
+			<data element_type="f32" shape="" offset="443008" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="722" name="blocks.10/node_add_327/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811724" size="4" />
+			<data element_type="f32" shape="" offset="443004" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="723" name="blocks.10/node_add_327/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="811728" size="4" />
+			<data element_type="f32" shape="" offset="443008" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10944,8 +10944,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="725" name="Constant_313973" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 112, 1, 1" offset="811732" size="7168" />
+		<layer id="725" name="Constant_313977" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 112, 1, 1" offset="443012" size="7168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -10955,7 +10955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="726" name="Convert_313974" type="Convert" version="opset1">
+		<layer id="726" name="Convert_313978" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10974,8 +10974,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="727" name="Constant_313975" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="818900" size="256" />
+		<layer id="727" name="Constant_313979" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="450180" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11036,7 +11036,7 @@
 			</output>
 		</layer>
 		<layer id="730" name="Reshape_1635" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="819156" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="450436" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11072,25 +11072,25 @@
 			</output>
 		</layer>
 		<layer id="732" name="lateral.3.1/node_Conv_520/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819412" size="4" />
+			<data element_type="f32" shape="" offset="450692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="733" name="lateral.3.1/node_Conv_520/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819416" size="4" />
+			<data element_type="f32" shape="" offset="450696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="734" name="lateral.3.1/node_Conv_520/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819412" size="4" />
+			<data element_type="f32" shape="" offset="450692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="735" name="lateral.3.1/node_Conv_520/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819416" size="4" />
+			<data element_type="f32" shape="" offset="450696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11144,7 +11144,7 @@
 			</output>
 		</layer>
 		<layer id="739" name="/node_avg_pool2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819420" size="4" />
+			<data element_type="f32" shape="" offset="450700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11156,7 +11156,7 @@
 			</output>
 		</layer>
 		<layer id="741" name="/node_avg_pool2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="819420" size="4" />
+			<data element_type="f32" shape="" offset="450700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11184,8 +11184,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Constant_313977" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 16, 1, 1" offset="819424" size="1024" />
+		<layer id="743" name="Constant_313981" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 16, 1, 1" offset="450704" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11195,7 +11195,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Convert_313978" type="Convert" version="opset1">
+		<layer id="744" name="Convert_313982" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11214,8 +11214,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="745" name="Constant_313979" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="820448" size="256" />
+		<layer id="745" name="Constant_313983" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="451728" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11276,7 +11276,7 @@
 			</output>
 		</layer>
 		<layer id="748" name="Reshape_1701" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="820704" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="451984" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11312,25 +11312,25 @@
 			</output>
 		</layer>
 		<layer id="750" name="to_decoder.2/node_conv2d_60/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820960" size="4" />
+			<data element_type="f32" shape="" offset="452240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="751" name="to_decoder.2/node_conv2d_60/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820964" size="4" />
+			<data element_type="f32" shape="" offset="452244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="752" name="to_decoder.2/node_conv2d_60/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820960" size="4" />
+			<data element_type="f32" shape="" offset="452240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="753" name="to_decoder.2/node_conv2d_60/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820964" size="4" />
+			<data element_type="f32" shape="" offset="452244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11384,25 +11384,25 @@
 			</output>
 		</layer>
 		<layer id="756" name="/node_add_454/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820968" size="4" />
+			<data element_type="f32" shape="" offset="452248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="757" name="/node_add_454/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820972" size="4" />
+			<data element_type="f32" shape="" offset="452252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="758" name="/node_add_454/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820968" size="4" />
+			<data element_type="f32" shape="" offset="452248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="759" name="/node_add_454/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="820972" size="4" />
+			<data element_type="f32" shape="" offset="452252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11430,8 +11430,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="761" name="Constant_313981" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 3, 3" offset="820976" size="13824" />
+		<layer id="761" name="Constant_313985" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 3, 3" offset="452256" size="13824" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -11441,7 +11441,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Convert_313982" type="Convert" version="opset1">
+		<layer id="762" name="Convert_313986" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11460,8 +11460,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="763" name="Constant_313983" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="834800" size="192" />
+		<layer id="763" name="Constant_313987" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="466080" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -11522,7 +11522,7 @@
 			</output>
 		</layer>
 		<layer id="766" name="Reshape_630" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="834992" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="466272" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11582,7 +11582,7 @@
 			</output>
 		</layer>
 		<layer id="770" name="/node_relu_4/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="835184" size="4" />
+			<data element_type="f32" shape="" offset="466464" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11594,7 +11594,7 @@
 			</output>
 		</layer>
 		<layer id="772" name="/node_relu_4/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="835184" size="4" />
+			<data element_type="f32" shape="" offset="466464" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11622,8 +11622,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="774" name="Constant_313985" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 1, 1" offset="835188" size="3072" />
+		<layer id="774" name="Constant_313989" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 1, 1" offset="466468" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11633,7 +11633,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Convert_313986" type="Convert" version="opset1">
+		<layer id="775" name="Convert_313990" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11652,8 +11652,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="776" name="Constant_313987" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="838260" size="256" />
+		<layer id="776" name="Constant_313991" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="469540" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11714,25 +11714,25 @@
 			</output>
 		</layer>
 		<layer id="779" name="motion_to_decoder.2/node_Conv_525/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838516" size="4" />
+			<data element_type="f32" shape="" offset="469796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="780" name="motion_to_decoder.2/node_Conv_525/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838520" size="4" />
+			<data element_type="f32" shape="" offset="469800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="781" name="motion_to_decoder.2/node_Conv_525/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838516" size="4" />
+			<data element_type="f32" shape="" offset="469796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="782" name="motion_to_decoder.2/node_Conv_525/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838520" size="4" />
+			<data element_type="f32" shape="" offset="469800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11786,25 +11786,25 @@
 			</output>
 		</layer>
 		<layer id="785" name="/node_add_461/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838524" size="4" />
+			<data element_type="f32" shape="" offset="469804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="786" name="/node_add_461/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838528" size="4" />
+			<data element_type="f32" shape="" offset="469808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="787" name="/node_add_461/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838524" size="4" />
+			<data element_type="f32" shape="" offset="469804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="788" name="/node_add_461/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="838528" size="4" />
+			<data element_type="f32" shape="" offset="469808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11832,22 +11832,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="790" name="Constant_313989" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="838532" size="75264" />
+		<layer id="790" name="Constant_313993" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 112, 1, 1" offset="469812" size="21504" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="791" name="Convert_313990" type="Convert" version="opset1">
+		<layer id="791" name="Convert_313994" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11855,18 +11855,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="792" name="Constant_313991" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="913796" size="2688" />
+		<layer id="792" name="Constant_313995" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="491316" size="768" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11877,13 +11877,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11891,7 +11891,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11908,7 +11908,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11917,18 +11917,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="795" name="Reshape_1315" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="916484" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="492084" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11939,13 +11939,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11953,7 +11953,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_42">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11965,7 +11965,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11973,7 +11973,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11985,7 +11985,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11993,51 +11993,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_22">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="799" name="blocks.11/node_relu6_22/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="919172" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="492852" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="800" name="blocks.11/node_relu6_22/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="921860" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="493620" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="801" name="blocks.11/node_relu6_22/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="919172" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="492852" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="802" name="blocks.11/node_relu6_22/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="921860" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="493620" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12048,31 +12048,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12080,17 +12080,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Constant_313993" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="924548" size="16800" />
+		<layer id="804" name="Constant_313997" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="494388" size="4800" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12098,11 +12098,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="805" name="Convert_313994" type="Convert" version="opset1">
+		<layer id="805" name="Convert_313998" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12111,7 +12111,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12119,11 +12119,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="806" name="Constant_313995" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="941348" size="2688" />
+		<layer id="806" name="Constant_313999" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="499188" size="768" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12135,14 +12135,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12151,7 +12151,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12164,12 +12164,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12179,18 +12179,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="809" name="Reshape_1377" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="944036" size="2688" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="499956" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12201,13 +12201,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12215,7 +12215,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_43">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12227,7 +12227,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12235,7 +12235,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12247,7 +12247,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12255,7 +12255,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_23">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12290,7 +12290,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12302,29 +12302,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="818" name="Constant_313997" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 672, 1, 1" offset="946724" size="129024" />
+		<layer id="818" name="Constant_314001" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 192, 1, 1" offset="500724" size="36864" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="819" name="Convert_313998" type="Convert" version="opset1">
+		<layer id="819" name="Convert_314002" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12332,14 +12332,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="820" name="Constant_313999" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="1075748" size="768" />
+		<layer id="820" name="Constant_314003" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="537588" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12354,7 +12354,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12368,7 +12368,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12379,13 +12379,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>672</dim>
+					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12400,7 +12400,7 @@
 			</output>
 		</layer>
 		<layer id="823" name="Reshape_1393" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="1076516" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="538356" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12436,25 +12436,25 @@
 			</output>
 		</layer>
 		<layer id="825" name="blocks.11.project/node_conv2d_44/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1077284" size="4" />
+			<data element_type="f32" shape="" offset="539124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="826" name="blocks.11.project/node_conv2d_44/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1077288" size="4" />
+			<data element_type="f32" shape="" offset="539128" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="827" name="blocks.11.project/node_conv2d_44/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1077284" size="4" />
+			<data element_type="f32" shape="" offset="539124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="828" name="blocks.11.project/node_conv2d_44/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1077288" size="4" />
+			<data element_type="f32" shape="" offset="539128" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12482,22 +12482,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="830" name="Constant_314001" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="1077292" size="221184" />
+		<layer id="830" name="Constant_314005" type="Const" version="opset1">
+			<data element_type="i8" shape="288, 192, 1, 1" offset="539132" size="55296" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="831" name="Convert_314002" type="Convert" version="opset1">
+		<layer id="831" name="Convert_314006" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12505,18 +12505,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="832" name="Constant_314003" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="1298476" size="4608" />
+		<layer id="832" name="Constant_314007" type="Const" version="opset1">
+			<data element_type="f32" shape="288, 1, 1, 1" offset="594428" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12527,13 +12527,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12541,7 +12541,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12558,7 +12558,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12567,18 +12567,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="835" name="Reshape_1407" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1303084" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="595580" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12589,13 +12589,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12603,7 +12603,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_45">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12615,7 +12615,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12623,7 +12623,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12635,7 +12635,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12643,51 +12643,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_24">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="839" name="blocks.12/node_relu6_24/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1307692" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="596732" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="840" name="blocks.12/node_relu6_24/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1312300" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="597884" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="841" name="blocks.12/node_relu6_24/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1307692" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="596732" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="842" name="blocks.12/node_relu6_24/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1312300" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="597884" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12698,31 +12698,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12730,17 +12730,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Constant_314005" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1316908" size="28800" />
+		<layer id="844" name="Constant_314009" type="Const" version="opset1">
+			<data element_type="i8" shape="288, 1, 1, 5, 5" offset="599036" size="7200" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12748,11 +12748,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="Convert_314006" type="Convert" version="opset1">
+		<layer id="845" name="Convert_314010" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12761,7 +12761,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12769,11 +12769,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="Constant_314007" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1345708" size="4608" />
+		<layer id="846" name="Constant_314011" type="Const" version="opset1">
+			<data element_type="f32" shape="288, 1, 1, 1, 1" offset="606236" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12785,14 +12785,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12801,7 +12801,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12814,12 +12814,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12829,18 +12829,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="849" name="Reshape_1469" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1350316" size="4608" />
+			<data element_type="f32" shape="1, 288, 1, 1" offset="607388" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12851,13 +12851,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12865,7 +12865,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_46">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12877,7 +12877,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12885,7 +12885,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12897,7 +12897,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12905,7 +12905,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_25">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12940,7 +12940,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12952,29 +12952,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="858" name="Constant_314009" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1152, 1, 1" offset="1354924" size="221184" />
+		<layer id="858" name="Constant_314013" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 288, 1, 1" offset="608540" size="55296" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Convert_314010" type="Convert" version="opset1">
+		<layer id="859" name="Convert_314014" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12982,14 +12982,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="Constant_314011" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="1576108" size="768" />
+		<layer id="860" name="Constant_314015" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="663836" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -13004,7 +13004,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13018,7 +13018,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13029,13 +13029,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>288</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13050,7 +13050,7 @@
 			</output>
 		</layer>
 		<layer id="863" name="Reshape_1485" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="1576876" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="664604" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13086,25 +13086,25 @@
 			</output>
 		</layer>
 		<layer id="865" name="blocks.12.project/node_conv2d_47/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577644" size="4" />
+			<data element_type="f32" shape="" offset="665372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="866" name="blocks.12.project/node_conv2d_47/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577648" size="4" />
+			<data element_type="f32" shape="" offset="665376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="867" name="blocks.12.project/node_conv2d_47/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577644" size="4" />
+			<data element_type="f32" shape="" offset="665372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="868" name="blocks.12.project/node_conv2d_47/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577648" size="4" />
+			<data element_type="f32" shape="" offset="665376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13158,25 +13158,25 @@
 			</output>
 		</layer>
 		<layer id="871" name="blocks.12/node_add_364/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577652" size="4" />
+			<data element_type="f32" shape="" offset="665380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="872" name="blocks.12/node_add_364/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577656" size="4" />
+			<data element_type="f32" shape="" offset="665384" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="873" name="blocks.12/node_add_364/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577652" size="4" />
+			<data element_type="f32" shape="" offset="665380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="874" name="blocks.12/node_add_364/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1577656" size="4" />
+			<data element_type="f32" shape="" offset="665384" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13204,22 +13204,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="876" name="Constant_314013" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="1577660" size="221184" />
+		<layer id="876" name="Constant_314017" type="Const" version="opset1">
+			<data element_type="i8" shape="176, 192, 1, 1" offset="665388" size="33792" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="877" name="Convert_314014" type="Convert" version="opset1">
+		<layer id="877" name="Convert_314018" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13227,18 +13227,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="878" name="Constant_314015" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="1798844" size="4608" />
+		<layer id="878" name="Constant_314019" type="Const" version="opset1">
+			<data element_type="f32" shape="176, 1, 1, 1" offset="699180" size="704" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13249,13 +13249,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13263,7 +13263,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13280,7 +13280,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13289,18 +13289,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="881" name="Reshape_1500" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1803452" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="699884" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13311,13 +13311,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13325,7 +13325,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_48">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13337,7 +13337,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13345,7 +13345,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13357,7 +13357,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13365,51 +13365,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_26">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="885" name="blocks.13/node_relu6_26/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1808060" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="700588" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="886" name="blocks.13/node_relu6_26/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1812668" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="701292" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="887" name="blocks.13/node_relu6_26/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1808060" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="700588" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="888" name="blocks.13/node_relu6_26/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1812668" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="701292" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13420,31 +13420,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13452,17 +13452,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="890" name="Constant_314017" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1817276" size="28800" />
+		<layer id="890" name="Constant_314021" type="Const" version="opset1">
+			<data element_type="i8" shape="176, 1, 1, 5, 5" offset="701996" size="4400" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13470,11 +13470,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="891" name="Convert_314018" type="Convert" version="opset1">
+		<layer id="891" name="Convert_314022" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13483,7 +13483,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13491,11 +13491,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="892" name="Constant_314019" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1846076" size="4608" />
+		<layer id="892" name="Constant_314023" type="Const" version="opset1">
+			<data element_type="f32" shape="176, 1, 1, 1, 1" offset="706396" size="704" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13507,14 +13507,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13523,7 +13523,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13536,12 +13536,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13551,18 +13551,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="895" name="Reshape_1562" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1850684" size="4608" />
+			<data element_type="f32" shape="1, 176, 1, 1" offset="707100" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13573,13 +13573,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13587,7 +13587,7 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_49">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13599,7 +13599,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13607,7 +13607,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13619,7 +13619,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13627,7 +13627,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_27">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13662,7 +13662,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13674,29 +13674,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="904" name="Constant_314021" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1152, 1, 1" offset="1855292" size="221184" />
+		<layer id="904" name="Constant_314025" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 176, 1, 1" offset="707804" size="33792" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="905" name="Convert_314022" type="Convert" version="opset1">
+		<layer id="905" name="Convert_314026" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13704,14 +13704,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="906" name="Constant_314023" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="2076476" size="768" />
+		<layer id="906" name="Constant_314027" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="741596" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -13726,7 +13726,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13740,7 +13740,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13751,13 +13751,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>1152</dim>
+					<dim>176</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13772,7 +13772,7 @@
 			</output>
 		</layer>
 		<layer id="909" name="Reshape_1578" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="2077244" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="742364" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13808,25 +13808,25 @@
 			</output>
 		</layer>
 		<layer id="911" name="blocks.13.project/node_conv2d_50/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078012" size="4" />
+			<data element_type="f32" shape="" offset="743132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="912" name="blocks.13.project/node_conv2d_50/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078016" size="4" />
+			<data element_type="f32" shape="" offset="743136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="913" name="blocks.13.project/node_conv2d_50/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078012" size="4" />
+			<data element_type="f32" shape="" offset="743132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="914" name="blocks.13.project/node_conv2d_50/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078016" size="4" />
+			<data element_type="f32" shape="" offset="743136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13880,25 +13880,25 @@
 			</output>
 		</layer>
 		<layer id="917" name="blocks.13/node_add_383/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078020" size="4" />
+			<data element_type="f32" shape="" offset="743140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="918" name="blocks.13/node_add_383/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078024" size="4" />
+			<data element_type="f32" shape="" offset="743144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="919" name="blocks.13/node_add_383/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078020" size="4" />
+			<data element_type="f32" shape="" offset="743140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="920" name="blocks.13/node_add_383/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2078024" size="4" />
+			<data element_type="f32" shape="" offset="743144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13926,8 +13926,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="922" name="Constant_314025" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 192, 1, 1" offset="2078028" size="18432" />
+		<layer id="922" name="Constant_314029" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 192, 1, 1" offset="743148" size="18432" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -13937,7 +13937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="923" name="Convert_314026" type="Convert" version="opset1">
+		<layer id="923" name="Convert_314030" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13956,8 +13956,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Constant_314027" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="2096460" size="384" />
+		<layer id="924" name="Constant_314031" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="761580" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14018,7 +14018,7 @@
 			</output>
 		</layer>
 		<layer id="927" name="Reshape_1649" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="2096844" size="384" />
+			<data element_type="f32" shape="1, 96, 1, 1" offset="761964" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14054,25 +14054,25 @@
 			</output>
 		</layer>
 		<layer id="929" name="lateral.4.1/node_Conv_522/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097228" size="4" />
+			<data element_type="f32" shape="" offset="762348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="930" name="lateral.4.1/node_Conv_522/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097232" size="4" />
+			<data element_type="f32" shape="" offset="762352" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="931" name="lateral.4.1/node_Conv_522/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097228" size="4" />
+			<data element_type="f32" shape="" offset="762348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="932" name="lateral.4.1/node_Conv_522/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097232" size="4" />
+			<data element_type="f32" shape="" offset="762352" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14126,7 +14126,7 @@
 			</output>
 		</layer>
 		<layer id="936" name="/node_avg_pool2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097236" size="4" />
+			<data element_type="f32" shape="" offset="762356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14138,7 +14138,7 @@
 			</output>
 		</layer>
 		<layer id="938" name="/node_avg_pool2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2097236" size="4" />
+			<data element_type="f32" shape="" offset="762356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14166,8 +14166,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="940" name="Constant_314029" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 16, 1, 1" offset="2097240" size="1536" />
+		<layer id="940" name="Constant_314033" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 16, 1, 1" offset="762360" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14177,7 +14177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="941" name="Convert_314030" type="Convert" version="opset1">
+		<layer id="941" name="Convert_314034" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14196,8 +14196,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="942" name="Constant_314031" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="2098776" size="384" />
+		<layer id="942" name="Constant_314035" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="763896" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14258,7 +14258,7 @@
 			</output>
 		</layer>
 		<layer id="945" name="Reshape_1720" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="2099160" size="384" />
+			<data element_type="f32" shape="1, 96, 1, 1" offset="764280" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14294,25 +14294,25 @@
 			</output>
 		</layer>
 		<layer id="947" name="to_decoder.3/node_conv2d_62/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099544" size="4" />
+			<data element_type="f32" shape="" offset="764664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="948" name="to_decoder.3/node_conv2d_62/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099548" size="4" />
+			<data element_type="f32" shape="" offset="764668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="949" name="to_decoder.3/node_conv2d_62/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099544" size="4" />
+			<data element_type="f32" shape="" offset="764664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="950" name="to_decoder.3/node_conv2d_62/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099548" size="4" />
+			<data element_type="f32" shape="" offset="764668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14366,25 +14366,25 @@
 			</output>
 		</layer>
 		<layer id="953" name="/node_add_471/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099552" size="4" />
+			<data element_type="f32" shape="" offset="764672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="954" name="/node_add_471/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099556" size="4" />
+			<data element_type="f32" shape="" offset="764676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="955" name="/node_add_471/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099552" size="4" />
+			<data element_type="f32" shape="" offset="764672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="956" name="/node_add_471/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2099556" size="4" />
+			<data element_type="f32" shape="" offset="764676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14412,8 +14412,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="958" name="Constant_314033" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 3, 3" offset="2099560" size="27648" />
+		<layer id="958" name="Constant_314037" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 3, 3" offset="764680" size="27648" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -14423,7 +14423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="959" name="Convert_314034" type="Convert" version="opset1">
+		<layer id="959" name="Convert_314038" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14442,8 +14442,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="960" name="Constant_314035" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="2127208" size="256" />
+		<layer id="960" name="Constant_314039" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="792328" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -14504,7 +14504,7 @@
 			</output>
 		</layer>
 		<layer id="963" name="Reshape_645" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="2127464" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="792584" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14564,7 +14564,7 @@
 			</output>
 		</layer>
 		<layer id="967" name="/node_relu_5/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2127720" size="4" />
+			<data element_type="f32" shape="" offset="792840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14576,7 +14576,7 @@
 			</output>
 		</layer>
 		<layer id="969" name="/node_relu_5/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2127720" size="4" />
+			<data element_type="f32" shape="" offset="792840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14604,8 +14604,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="971" name="Constant_314037" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 64, 1, 1" offset="2127724" size="6144" />
+		<layer id="971" name="Constant_314041" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 64, 1, 1" offset="792844" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14615,7 +14615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="972" name="Convert_314038" type="Convert" version="opset1">
+		<layer id="972" name="Convert_314042" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14634,8 +14634,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="973" name="Constant_314039" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="2133868" size="384" />
+		<layer id="973" name="Constant_314043" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="798988" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14696,25 +14696,25 @@
 			</output>
 		</layer>
 		<layer id="976" name="motion_to_decoder.3/node_Conv_526/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134252" size="4" />
+			<data element_type="f32" shape="" offset="799372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="977" name="motion_to_decoder.3/node_Conv_526/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134256" size="4" />
+			<data element_type="f32" shape="" offset="799376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="978" name="motion_to_decoder.3/node_Conv_526/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134252" size="4" />
+			<data element_type="f32" shape="" offset="799372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="979" name="motion_to_decoder.3/node_Conv_526/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134256" size="4" />
+			<data element_type="f32" shape="" offset="799376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14792,7 +14792,7 @@
 			</output>
 		</layer>
 		<layer id="984" name="/node_relu_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134260" size="4" />
+			<data element_type="f32" shape="" offset="799380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14804,7 +14804,7 @@
 			</output>
 		</layer>
 		<layer id="986" name="/node_relu_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2134260" size="4" />
+			<data element_type="f32" shape="" offset="799380" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14832,8 +14832,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="988" name="Constant_314041" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 96, 3, 3" offset="2134264" size="82944" />
+		<layer id="988" name="Constant_314045" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 96, 3, 3" offset="799384" size="82944" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14843,7 +14843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="989" name="Convert_314042" type="Convert" version="opset1">
+		<layer id="989" name="Convert_314046" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14862,8 +14862,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="990" name="Constant_314043" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="2217208" size="384" />
+		<layer id="990" name="Constant_314047" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="882328" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14924,7 +14924,7 @@
 			</output>
 		</layer>
 		<layer id="993" name="Reshape_1739" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="2217592" size="384" />
+			<data element_type="f32" shape="1, 96, 1, 1" offset="882712" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14984,7 +14984,7 @@
 			</output>
 		</layer>
 		<layer id="997" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2217976" size="4" />
+			<data element_type="f32" shape="" offset="883096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14996,7 +14996,7 @@
 			</output>
 		</layer>
 		<layer id="999" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2217976" size="4" />
+			<data element_type="f32" shape="" offset="883096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15024,8 +15024,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1001" name="Constant_314045" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 96, 1, 1" offset="2217980" size="6144" />
+		<layer id="1001" name="Constant_314049" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 96, 1, 1" offset="883100" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15035,7 +15035,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1002" name="Convert_314046" type="Convert" version="opset1">
+		<layer id="1002" name="Convert_314050" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15054,8 +15054,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1003" name="Constant_314047" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="2224124" size="256" />
+		<layer id="1003" name="Constant_314051" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="889244" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15116,7 +15116,7 @@
 			</output>
 		</layer>
 		<layer id="1006" name="Reshape_1754" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="2224380" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="889500" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15152,25 +15152,25 @@
 			</output>
 		</layer>
 		<layer id="1008" name="narrow.3.1/node_Conv_530/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224636" size="4" />
+			<data element_type="f32" shape="" offset="889756" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1009" name="narrow.3.1/node_Conv_530/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224640" size="4" />
+			<data element_type="f32" shape="" offset="889760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1010" name="narrow.3.1/node_Conv_530/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224636" size="4" />
+			<data element_type="f32" shape="" offset="889756" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1011" name="narrow.3.1/node_Conv_530/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224640" size="4" />
+			<data element_type="f32" shape="" offset="889760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15199,7 +15199,7 @@
 			</output>
 		</layer>
 		<layer id="1013" name="val_288" type="Const" version="opset1">
-			<data element_type="f32" shape="4" offset="2224644" size="16" />
+			<data element_type="f32" shape="4" offset="889764" size="16" />
 			<output>
 				<port id="0" precision="FP32" names="val_288">
 					<dim>4</dim>
@@ -15229,25 +15229,25 @@
 			</output>
 		</layer>
 		<layer id="1015" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224660" size="4" />
+			<data element_type="f32" shape="" offset="889780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1016" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224664" size="4" />
+			<data element_type="f32" shape="" offset="889784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1017" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224660" size="4" />
+			<data element_type="f32" shape="" offset="889780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1018" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224664" size="4" />
+			<data element_type="f32" shape="" offset="889784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15301,25 +15301,25 @@
 			</output>
 		</layer>
 		<layer id="1021" name="/node_add_516/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224668" size="4" />
+			<data element_type="f32" shape="" offset="889788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1022" name="/node_add_516/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224672" size="4" />
+			<data element_type="f32" shape="" offset="889792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1023" name="/node_add_516/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224668" size="4" />
+			<data element_type="f32" shape="" offset="889788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1024" name="/node_add_516/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224672" size="4" />
+			<data element_type="f32" shape="" offset="889792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15372,7 +15372,7 @@
 			</output>
 		</layer>
 		<layer id="1028" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224676" size="4" />
+			<data element_type="f32" shape="" offset="889792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15384,7 +15384,7 @@
 			</output>
 		</layer>
 		<layer id="1030" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2224676" size="4" />
+			<data element_type="f32" shape="" offset="889792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15412,8 +15412,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="Constant_314049" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 64, 3, 3" offset="2224680" size="36864" />
+		<layer id="1032" name="Constant_314053" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 64, 3, 3" offset="889796" size="36864" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15423,7 +15423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1033" name="Convert_314050" type="Convert" version="opset1">
+		<layer id="1033" name="Convert_314054" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15442,8 +15442,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Constant_314051" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="2261544" size="256" />
+		<layer id="1034" name="Constant_314055" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="926660" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15504,7 +15504,7 @@
 			</output>
 		</layer>
 		<layer id="1037" name="Reshape_1773" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="2261800" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="926916" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15540,25 +15540,25 @@
 			</output>
 		</layer>
 		<layer id="1039" name="mix.3.1/node_Conv_532/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262056" size="4" />
+			<data element_type="f32" shape="" offset="927172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1040" name="mix.3.1/node_Conv_532/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262060" size="4" />
+			<data element_type="f32" shape="" offset="927176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1041" name="mix.3.1/node_Conv_532/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262056" size="4" />
+			<data element_type="f32" shape="" offset="927172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1042" name="mix.3.1/node_Conv_532/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262060" size="4" />
+			<data element_type="f32" shape="" offset="927176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15636,7 +15636,7 @@
 			</output>
 		</layer>
 		<layer id="1047" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262064" size="4" />
+			<data element_type="f32" shape="" offset="927180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15648,7 +15648,7 @@
 			</output>
 		</layer>
 		<layer id="1049" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2262064" size="4" />
+			<data element_type="f32" shape="" offset="927180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15676,8 +15676,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Constant_314053" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 64, 1, 1" offset="2262068" size="3072" />
+		<layer id="1051" name="Constant_314057" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 64, 1, 1" offset="927184" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -15687,7 +15687,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Convert_314054" type="Convert" version="opset1">
+		<layer id="1052" name="Convert_314058" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15706,8 +15706,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1053" name="Constant_314055" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="2265140" size="192" />
+		<layer id="1053" name="Constant_314059" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="930256" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -15768,7 +15768,7 @@
 			</output>
 		</layer>
 		<layer id="1056" name="Reshape_1789" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="2265332" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="930448" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15804,25 +15804,25 @@
 			</output>
 		</layer>
 		<layer id="1058" name="narrow.2.1/node_Conv_534/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265524" size="4" />
+			<data element_type="f32" shape="" offset="930640" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1059" name="narrow.2.1/node_Conv_534/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265528" size="4" />
+			<data element_type="f32" shape="" offset="930644" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1060" name="narrow.2.1/node_Conv_534/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265524" size="4" />
+			<data element_type="f32" shape="" offset="930640" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1061" name="narrow.2.1/node_Conv_534/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265528" size="4" />
+			<data element_type="f32" shape="" offset="930644" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15873,25 +15873,25 @@
 			</output>
 		</layer>
 		<layer id="1064" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265532" size="4" />
+			<data element_type="f32" shape="" offset="930648" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1065" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265536" size="4" />
+			<data element_type="f32" shape="" offset="930652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1066" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265532" size="4" />
+			<data element_type="f32" shape="" offset="930648" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1067" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265536" size="4" />
+			<data element_type="f32" shape="" offset="930652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15945,25 +15945,25 @@
 			</output>
 		</layer>
 		<layer id="1070" name="/node_add_545/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265540" size="4" />
+			<data element_type="f32" shape="" offset="930656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1071" name="/node_add_545/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265544" size="4" />
+			<data element_type="f32" shape="" offset="930660" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1072" name="/node_add_545/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265540" size="4" />
+			<data element_type="f32" shape="" offset="930656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1073" name="/node_add_545/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265544" size="4" />
+			<data element_type="f32" shape="" offset="930660" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16016,7 +16016,7 @@
 			</output>
 		</layer>
 		<layer id="1077" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265548" size="4" />
+			<data element_type="f32" shape="" offset="930664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16028,7 +16028,7 @@
 			</output>
 		</layer>
 		<layer id="1079" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2265548" size="4" />
+			<data element_type="f32" shape="" offset="930664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16056,8 +16056,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1081" name="Constant_314057" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 48, 3, 3" offset="2265552" size="20736" />
+		<layer id="1081" name="Constant_314061" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 48, 3, 3" offset="930668" size="20736" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16067,7 +16067,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1082" name="Convert_314058" type="Convert" version="opset1">
+		<layer id="1082" name="Convert_314062" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16086,8 +16086,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1083" name="Constant_314059" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="2286288" size="192" />
+		<layer id="1083" name="Constant_314063" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="951404" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16148,7 +16148,7 @@
 			</output>
 		</layer>
 		<layer id="1086" name="Reshape_1807" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="2286480" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="951596" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16184,25 +16184,25 @@
 			</output>
 		</layer>
 		<layer id="1088" name="mix.2.1/node_Conv_536/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286672" size="4" />
+			<data element_type="f32" shape="" offset="951788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1089" name="mix.2.1/node_Conv_536/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286676" size="4" />
+			<data element_type="f32" shape="" offset="951792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1090" name="mix.2.1/node_Conv_536/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286672" size="4" />
+			<data element_type="f32" shape="" offset="951788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1091" name="mix.2.1/node_Conv_536/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286676" size="4" />
+			<data element_type="f32" shape="" offset="951792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16280,7 +16280,7 @@
 			</output>
 		</layer>
 		<layer id="1096" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286680" size="4" />
+			<data element_type="f32" shape="" offset="951796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16292,7 +16292,7 @@
 			</output>
 		</layer>
 		<layer id="1098" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2286680" size="4" />
+			<data element_type="f32" shape="" offset="951796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16320,8 +16320,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1100" name="Constant_314061" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="2286684" size="1152" />
+		<layer id="1100" name="Constant_314065" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="951800" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16331,7 +16331,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1101" name="Convert_314062" type="Convert" version="opset1">
+		<layer id="1101" name="Convert_314066" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16350,8 +16350,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1102" name="Constant_314063" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="2287836" size="96" />
+		<layer id="1102" name="Constant_314067" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="952952" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16412,7 +16412,7 @@
 			</output>
 		</layer>
 		<layer id="1105" name="Reshape_1823" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="2287932" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="953048" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16448,25 +16448,25 @@
 			</output>
 		</layer>
 		<layer id="1107" name="narrow.1.1/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288028" size="4" />
+			<data element_type="f32" shape="" offset="953144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1108" name="narrow.1.1/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288032" size="4" />
+			<data element_type="f32" shape="" offset="953148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1109" name="narrow.1.1/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288028" size="4" />
+			<data element_type="f32" shape="" offset="953144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1110" name="narrow.1.1/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288032" size="4" />
+			<data element_type="f32" shape="" offset="953148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16517,25 +16517,25 @@
 			</output>
 		</layer>
 		<layer id="1113" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288036" size="4" />
+			<data element_type="f32" shape="" offset="953152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1114" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288040" size="4" />
+			<data element_type="f32" shape="" offset="953156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1115" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288036" size="4" />
+			<data element_type="f32" shape="" offset="953152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1116" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288040" size="4" />
+			<data element_type="f32" shape="" offset="953156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16589,25 +16589,25 @@
 			</output>
 		</layer>
 		<layer id="1119" name="/node_add_574/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288044" size="4" />
+			<data element_type="f32" shape="" offset="953160" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1120" name="/node_add_574/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288048" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1121" name="/node_add_574/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288044" size="4" />
+			<data element_type="f32" shape="" offset="953160" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1122" name="/node_add_574/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288048" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16660,7 +16660,7 @@
 			</output>
 		</layer>
 		<layer id="1126" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288052" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16672,7 +16672,7 @@
 			</output>
 		</layer>
 		<layer id="1128" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2288052" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16700,8 +16700,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1130" name="Constant_314065" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 3, 3" offset="2288056" size="5184" />
+		<layer id="1130" name="Constant_314069" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 3, 3" offset="953168" size="5184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16711,7 +16711,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1131" name="Convert_314066" type="Convert" version="opset1">
+		<layer id="1131" name="Convert_314070" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16730,8 +16730,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1132" name="Constant_314067" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="2293240" size="96" />
+		<layer id="1132" name="Constant_314071" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="958352" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16792,7 +16792,7 @@
 			</output>
 		</layer>
 		<layer id="1135" name="Reshape_1841" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="2293336" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="958448" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16828,25 +16828,25 @@
 			</output>
 		</layer>
 		<layer id="1137" name="mix.1.1/node_Conv_540/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293432" size="4" />
+			<data element_type="f32" shape="" offset="958544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1138" name="mix.1.1/node_Conv_540/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293436" size="4" />
+			<data element_type="f32" shape="" offset="958548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1139" name="mix.1.1/node_Conv_540/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293432" size="4" />
+			<data element_type="f32" shape="" offset="958544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1140" name="mix.1.1/node_Conv_540/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293436" size="4" />
+			<data element_type="f32" shape="" offset="958548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16924,7 +16924,7 @@
 			</output>
 		</layer>
 		<layer id="1145" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293440" size="4" />
+			<data element_type="f32" shape="" offset="958552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16936,7 +16936,7 @@
 			</output>
 		</layer>
 		<layer id="1147" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293440" size="4" />
+			<data element_type="f32" shape="" offset="958552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16964,8 +16964,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1149" name="Constant_314069" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 24, 1, 1" offset="2293444" size="192" />
+		<layer id="1149" name="Constant_314073" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 24, 1, 1" offset="958556" size="192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -16975,7 +16975,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1150" name="Convert_314070" type="Convert" version="opset1">
+		<layer id="1150" name="Convert_314074" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16994,8 +16994,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1151" name="Constant_314071" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="2293636" size="32" />
+		<layer id="1151" name="Constant_314075" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="958748" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17056,7 +17056,7 @@
 			</output>
 		</layer>
 		<layer id="1154" name="Reshape_1857" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="2293668" size="32" />
+			<data element_type="f32" shape="1, 8, 1, 1" offset="958780" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17092,25 +17092,25 @@
 			</output>
 		</layer>
 		<layer id="1156" name="narrow.0.1/node_Conv_542/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293700" size="4" />
+			<data element_type="f32" shape="" offset="958812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1157" name="narrow.0.1/node_Conv_542/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293704" size="4" />
+			<data element_type="f32" shape="" offset="958816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1158" name="narrow.0.1/node_Conv_542/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293700" size="4" />
+			<data element_type="f32" shape="" offset="958812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1159" name="narrow.0.1/node_Conv_542/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293704" size="4" />
+			<data element_type="f32" shape="" offset="958816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17161,25 +17161,25 @@
 			</output>
 		</layer>
 		<layer id="1162" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293708" size="4" />
+			<data element_type="f32" shape="" offset="958820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1163" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293712" size="4" />
+			<data element_type="f32" shape="" offset="958824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1164" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293708" size="4" />
+			<data element_type="f32" shape="" offset="958820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1165" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293712" size="4" />
+			<data element_type="f32" shape="" offset="958824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17233,25 +17233,25 @@
 			</output>
 		</layer>
 		<layer id="1168" name="/node_add_603/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293716" size="4" />
+			<data element_type="f32" shape="" offset="958828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1169" name="/node_add_603/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293720" size="4" />
+			<data element_type="f32" shape="" offset="958832" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1170" name="/node_add_603/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293716" size="4" />
+			<data element_type="f32" shape="" offset="958828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1171" name="/node_add_603/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293720" size="4" />
+			<data element_type="f32" shape="" offset="958832" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17304,7 +17304,7 @@
 			</output>
 		</layer>
 		<layer id="1175" name="/node_relu_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293720" size="4" />
+			<data element_type="f32" shape="" offset="958836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17316,7 +17316,7 @@
 			</output>
 		</layer>
 		<layer id="1177" name="/node_relu_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2293720" size="4" />
+			<data element_type="f32" shape="" offset="958836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17344,8 +17344,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1179" name="Constant_314073" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 8, 3, 3" offset="2293724" size="576" />
+		<layer id="1179" name="Constant_314077" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 8, 3, 3" offset="958840" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17355,7 +17355,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1180" name="Convert_314074" type="Convert" version="opset1">
+		<layer id="1180" name="Convert_314078" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17374,8 +17374,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1181" name="Constant_314075" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="2294300" size="32" />
+		<layer id="1181" name="Constant_314079" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="959416" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17436,7 +17436,7 @@
 			</output>
 		</layer>
 		<layer id="1184" name="Reshape_1875" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="2294332" size="32" />
+			<data element_type="f32" shape="1, 8, 1, 1" offset="959448" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17472,25 +17472,25 @@
 			</output>
 		</layer>
 		<layer id="1186" name="mix.0.1/node_Conv_544/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2294364" size="4" />
+			<data element_type="f32" shape="" offset="959480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1187" name="mix.0.1/node_Conv_544/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2294368" size="4" />
+			<data element_type="f32" shape="" offset="959484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1188" name="mix.0.1/node_Conv_544/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2294364" size="4" />
+			<data element_type="f32" shape="" offset="959480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1189" name="mix.0.1/node_Conv_544/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2294368" size="4" />
+			<data element_type="f32" shape="" offset="959484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17562,7 +17562,7 @@
 			</output>
 		</layer>
 		<layer id="1193" name="output.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 3, 3" offset="2294372" size="288" />
+			<data element_type="f32" shape="1, 8, 3, 3" offset="959488" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output.weight">
 					<dim>1</dim>
@@ -17598,7 +17598,7 @@
 			</output>
 		</layer>
 		<layer id="1195" name="Reshape_1891" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="2294660" size="4" />
+			<data element_type="f32" shape="1, 1, 1, 1" offset="959776" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17634,13 +17634,13 @@
 			</output>
 		</layer>
 		<layer id="1197" name="val_369" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="2294664" size="8" />
+			<data element_type="i64" shape="" offset="959780" size="8" />
 			<output>
 				<port id="0" precision="I64" names="val_369" />
 			</output>
 		</layer>
 		<layer id="1198" name="Constant_1894" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="22684" size="8" />
+			<data element_type="i64" shape="" offset="13412" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
