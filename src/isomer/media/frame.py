@@ -14,6 +14,9 @@ from numpy.typing import NDArray
 from isomer.media.images.color import ColorSpace, Image16
 from isomer.media.reading.audio import AudioSource
 
+LARGE_FRAME = 2**22
+"""Pixels above which a frame takes so much memory that no stage should hold many."""
+
 Pixels = NDArray[np.unsignedinteger[Any]]
 """Image with or without colors and alpha: uint8, or uint16 if the source has more than 8 bits per channel."""
 

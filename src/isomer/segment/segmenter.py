@@ -17,6 +17,7 @@ from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, SegmentedFrame
+from isomer.media.frame import LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
@@ -41,9 +42,6 @@ from isomer.segment.smoothing import smooth
 if TYPE_CHECKING:
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
     from isomer.segment.frames import AnyFrame, Frames
-
-_LARGE_IMAGE = 3 * 2**22
-"""Bytes of an image above which only reading works ahead: waiting frames would fill the memory."""
 
 
 @document_options(SegmenterOptions)
@@ -173,7 +171,7 @@ class Segmenter:
     ) -> Generator[Prediction, None, None]:
         frames = passes[0]
         first = next(frames)
-        is_large = first.image.size > _LARGE_IMAGE
+        is_large = first.image.size > 3 * LARGE_FRAME  # then only reading works ahead
         with Stages(0 if is_large else self._ahead) as stages:
             frames, parking = chain_frames([first], frames), None
             del first

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -18,7 +19,7 @@ from av.format import Flags
 from av.stream import Stream
 
 from isomer.errors import InputError
-from isomer.media.frame import Frame
+from isomer.media.frame import LARGE_FRAME, Frame
 from isomer.media.images.color import ColorSpace, Image16, RGBConverter, get_color_space, has_16_bits
 from isomer.media.images.files import MAX_PIXELS
 from isomer.media.reading.audio import AudioSource, find_audio
@@ -216,6 +217,8 @@ def _open(
     with open_container(path, max_pixels) as container:
         stream = select_video_stream(container, path)
         stream.thread_type = threads
+        if stream.codec_context.width * stream.codec_context.height > LARGE_FRAME:  # a thread takes 25 MB at 4K
+            stream.codec_context.thread_count = min(os.cpu_count() or 1, 4)
         stream.codec_context.options = decoder_options(max_pixels)
         yield container, stream
 

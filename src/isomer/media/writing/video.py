@@ -20,6 +20,7 @@ from av.video.reformatter import ColorRange, VideoReformatter
 from isomer.errors import InputError
 from isomer.files import FileTransaction
 from isomer.media.frame import (
+    LARGE_FRAME,
     Frame,
     Pixels,
     Source,
@@ -36,7 +37,6 @@ from isomer.media.writing.frame_writer import FrameWriter
 # The index comes first, so that browsers play before all is loaded; no random IDs and no version of FFmpeg.
 _MUXER_OPTIONS = {"movflags": "+faststart", "fflags": "+bitexact"}
 _THREADS = 4  # threads of an encoder; the number changes the bytes, so it does not depend on the machine
-_LARGE_FRAME = 2**22  # pixels from which a frame takes so much memory that encoders must not hold several
 _FINE_TICKS = 90_000  # time stamps per second that are fine enough for any variable frame rate
 _LIMITED_RANGE = np.linspace(16, 235, 256).round().astype(np.uint8)  # luma of gray levels
 
@@ -211,7 +211,7 @@ class VideoWriter(FrameWriter):
     def _add_stream(self) -> VideoStream:
         encoding = self._encoding
         width, height = (side + side % 2 for side in self._size)
-        is_large = width * height > _LARGE_FRAME
+        is_large = width * height > LARGE_FRAME
         options = encoding.options | (encoding.large_options if is_large else {})
         try:
             stream = self._container.add_stream(encoding.codec, rate=self._source.fps, options=options)
