@@ -488,7 +488,7 @@ def test_a_read_only_folder_is_refused_at_once(clip: Path, kind: str) -> None:
 def test_no_large_picture_waits_for_a_later_one(clip: Path, is_large: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     """In the order of the file or not: pictures that wait in the encoder fill the memory."""
     if is_large:
-        monkeypatch.setattr("isomer.media.writing.video._LARGE_FRAME", 0)
+        monkeypatch.setattr("isomer.media.writing.video.LARGE_FRAME", 0)
     with av.open(str(write_all("overlay", None, open_frames(clip)))) as container:
         stamps = [packet.pts for packet in container.demux(video=0) if packet.size]
     assert (stamps == sorted(stamps)) == is_large

@@ -289,7 +289,7 @@ def test_a_segmenter_numbers_objects_as_they_are_from_its_stored_results(
 ) -> None:
     """It knows the flow and the cuts, they find them: neither key frames nor what is stored decide on numbers."""
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: _Redness())
-    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", iter)  # only without objects
+    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)  # only without objects
     frames = []
     for result in two_shots(24):
         result.image[..., 0] = np.where(result.mask(), 255, 0)

@@ -237,7 +237,7 @@ def test_objects_unchosen_are_the_masks_without_objects(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """But for a rounding of the maps to 8 bits on the way, and small regions, which are left out without objects."""
-    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", iter)
+    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map")
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map")
     for frame in open_frames(clip):
