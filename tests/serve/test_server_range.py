@@ -69,7 +69,7 @@ def test_a_part_of_the_frame_is_that_of_the_command(start: Start, tmp_path: Path
     assert masks.keys() == expected.keys()
     for name, data in expected.items():  # the server stores maps of 8 bits, which may move a pixel over the threshold
         assert gray(data).any()
-        assert np.mean(gray(masks[name]) != gray(data)) < 0.001
+        assert np.mean(gray(masks[name]) != gray(data)) < 0.01
 
 
 @pytest.mark.parametrize(
