@@ -14,7 +14,7 @@ from isomer.objects.mask_corrector import Probability
 from isomer.objects.references import Reference, nearest_memories
 from isomer.runtime.sam2 import Logits, Memory
 
-_MAX_GROWTH = 4  # times the area of the largest reference, above which a lost object cannot return on its own
+_MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
 _CERTAIN = 0.9  # mean probability of a certain region
 _SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays with it
@@ -27,6 +27,7 @@ class Redrawer:
         self._references = references
         self._mask: Mask | None = None  # of the frame before; None if the object was not visible
         self._memory: Memory | None = None
+        self._area = 0.0  # fraction of the frame to which the object has grown gradually
 
     def __call__(self, position: int, image: NDArray[np.uint8], rough: Mask) -> Logits:
         """Return the logits of the object in the next frame; `rough` says where to look first, and may be empty."""
@@ -39,7 +40,11 @@ class Redrawer:
         elif proposal and close_up.cuts_off(proposal.logits > 0):
             close_up = CloseUp(image, around | (proposal.logits > 0))
             proposal = close_up.find(memories, self._memory)
-        if not proposal or self._is_occluder(proposal.logits > 0, rough):
+        # In close-ups SAM 2 cannot compare sizes, so it may take somebody in front of the camera for the object.
+        area = float(np.mean(proposal.logits > 0)) if proposal else 0
+        is_sudden = area > _MAX_GROWTH * max(self._area, *(reference.area for reference in self._references.values()))
+        self._area = 0 if is_sudden else area
+        if not proposal or (is_sudden and iou(proposal.logits > 0, rough) < 0.5):
             self._mask = self._memory = None
             return np.full(rough.shape, BACKGROUND, np.float32)
         self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
@@ -56,11 +61,6 @@ class Redrawer:
             return rough
         regions = touched_regions(rough, self._mask)
         return regions if 2 * regions.sum() > self._mask.sum() else rough | self._mask
-
-    def _is_occluder(self, mask: Mask, rough: Mask) -> bool:
-        """Whether a mask is of somebody in front of the camera: in close-ups SAM 2 cannot compare sizes."""
-        largest = max(reference.area for reference in self._references.values())
-        return self._mask is None and bool(mask.mean() > _MAX_GROWTH * largest) and iou(mask, rough) < 0.5
 
 
 def replace_object(probability: Probability, logits: Logits, *, keep_uncertain: bool) -> Probability:

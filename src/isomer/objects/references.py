@@ -13,7 +13,6 @@ from isomer.objects.close_up import CloseUp, iou
 from isomer.objects.mask_corrector import Probability
 from isomer.runtime.sam2 import Logits, Memory
 
-_CANDIDATES = 6  # number of frames that are tried
 _MIN_AGREEMENT = 0.5  # IoU with the maps of other frames below which SAM 2 cannot follow the object
 _TOLERANCE = 0.9  # fraction of the best agreement that a reference needs
 _NEAREST = 3  # number of references with which a frame is compared
@@ -31,13 +30,15 @@ class Reference(NamedTuple):
         return cls(close_up.memorize(logits), float(np.mean(logits > 0)))
 
 
-def select_references(frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int) -> dict[int, Reference]:
+def select_references(
+    frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int, tries: int = 6
+) -> dict[int, Reference]:
     """Return references, by position, among the next `count` images with their probability maps; maybe none.
 
     A frame is one if SAM 2 finds from it what the maps of most other frames show. So neither a frame with half of the
-    object is, nor one with a passer-by.
+    object is, nor one with a passer-by. The time grows with the square of `tries`, the number of frames that are tried.
     """
-    candidates = dict(_find_candidates(frames, count))
+    candidates = dict(_find_candidates(frames, count, tries))
     references = {n: Reference.create(close_up, close_up.outline(rough)) for n, (close_up, rough) in candidates.items()}
 
     def agreement(position: int) -> float:
@@ -59,10 +60,10 @@ def nearest_memories(references: Mapping[int, Reference], position: int) -> list
 
 
 def _find_candidates(
-    frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int
+    frames: Iterator[tuple[NDArray[np.uint8], Probability]], count: int, tries: int
 ) -> Iterator[tuple[int, tuple[CloseUp, Logits]]]:
     """Yield the frame with the most certain map of each of some equal parts, if it has an object."""
-    for part in np.array_split(np.arange(count), min(_CANDIDATES, count)):
+    for part in np.array_split(np.arange(count), min(tries, count)):
         numbered = ((int(position), *next(frames)) for position in part)
         position, image, probability = max(numbered, key=lambda frame: iou(frame[2] > 0.8, frame[2] > 0.2))
         if (probability > 0.5).any():

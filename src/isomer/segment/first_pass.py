@@ -18,7 +18,8 @@ from isomer.segment.regions import remove_regions
 from isomer.segment.third_pass import ThirdPass
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
-_APPEARANCE_INTERVAL = 6  # frames between two runs of the appearance network, the slowest; the flow carries its results
+_APPEARANCE_INTERVALS = {2: 6, 3: 12}
+"""Frames between two runs of the slow appearance network, by the number of passes; the flow carries its results."""
 
 
 class FirstPass:
@@ -26,9 +27,11 @@ class FirstPass:
 
     Args:
         compute_appearance: Runs the appearance network, see `isomer.segment.appearance_features`.
+        passes: Number of passes, 2 or 3.
     """
 
-    def __init__(self, compute_appearance: AppearanceFunction) -> None:
+    def __init__(self, compute_appearance: AppearanceFunction, passes: int = 2) -> None:
+        self._appearance_interval = _APPEARANCE_INTERVALS[passes]
         self._compute_appearance = compute_appearance
         self._features: deque[NDArray[np.float32]] = deque()  # of key frames that `learn` has yet to see
         self._appearance = AppearanceModel()
@@ -57,7 +60,7 @@ class FirstPass:
         for key_frame, probability in key_frames:
             interval = key_frame.interval
             age += len(interval.between) + 1 if interval else 0
-            if appearance and interval and age < _APPEARANCE_INTERVAL:
+            if appearance and interval and age < self._appearance_interval:
                 appearance = appearance.follow(interval.backward)
             else:
                 assert key_frame.network_input is not None

@@ -26,7 +26,7 @@ class KeyFrame(NamedTuple):
         network_input: Input of the network; None where the probability map is known.
         interval: Intermediate frames since the key frame before; None at the start of a shot.
         flows: Flow to the frame before, of each intermediate frame and of the key frame.
-        to_next: Correspondence to the next key frame of the shot, once `smooth` has waited for that.
+        to_next: Correspondence to the next key frame of the shot, once `add_neighbors` has waited for that.
     """
 
     frame: Frame

@@ -37,7 +37,7 @@ from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
 from isomer.segment.parking import FrameParking
 from isomer.segment.prefetch import Stages
-from isomer.segment.smoothing import smooth
+from isomer.segment.smoothing import add_neighbors, smooth
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
@@ -183,7 +183,7 @@ class Segmenter:
                 key_frames = stages.prefetch(self._group(self._inputs.prepare(frames), needs_flow))
                 maps = self._run(key_frames, stages)
             else:
-                first_pass = stages.enter_context(FirstPass(self._compute_appearance))
+                first_pass = stages.enter_context(FirstPass(self._compute_appearance, len(passes)))
                 with Stages(stages.ahead) as first_stages:
                     recorded = first_pass.record(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
@@ -191,9 +191,7 @@ class Segmenter:
                 third_pass = first_pass.prepare_third_pass(passes[1]) if len(passes) == 3 else None
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
                 maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
-                if third_pass:
-                    maps = third_pass.redraw(maps, main_only)
-                maps = smooth(maps, weight=0)  # only to link each key frame to the next
+                maps = third_pass.redraw(maps, main_only) if third_pass else map(itemgetter(0, 1), add_neighbors(maps))
             predictions = stages.prefetch(starmap(partial(self._refine, main_only, parking), interpolate_frames(maps)))
             if self._window is None:
                 yield from predictions
