@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from itertools import accumulate, count
 from typing import NamedTuple
 
@@ -94,15 +94,12 @@ class KeyFrameMatcher:
         if before is None or starts_shot:
             return None
         grays = [before, *map(self.gray, frames), after]
-        *to_before, backward = self._chain(grays)
-        *to_after, forward = self._chain(grays[::-1])
+        steps = list(map(self.link, grays[1:], grays))  # longer jumps would lose fast objects
+        *to_before, backward = accumulate(steps, _join)
+        *to_after, forward = accumulate(map(_invert, reversed(steps)), _join)
         positions = (i / (len(frames) + 1) for i in count(1))
         between = map(IntermediateFrame, frames, positions, to_before, reversed(to_after))
         return KeyFrameInterval(forward, backward, list(between))
-
-    def _chain(self, grays: Sequence[NDArray[np.uint8]]) -> Iterator[Correspondence]:
-        """Yield the correspondences of all later images to the first, step by step: long jumps lose fast objects."""
-        return accumulate(map(self.link, grays[1:], grays), _join)
 
     def between(
         self, frame: Frame, position: float, before: NDArray[np.uint8], after: NDArray[np.uint8]
@@ -117,9 +114,18 @@ class KeyFrameMatcher:
 
     def link(self, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
         """Return the correspondence from one `gray` image to another one of the same size."""
-        flow = self._dis.estimate_gray(image, other)
-        difference = cv2.blur(cv2.absdiff(image, warp_backward(other, flow)), (3, 3))
-        return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
+        return _add_confidence(self._dis.estimate_gray(image, other), image, other)
+
+
+def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
+    difference = cv2.blur(cv2.absdiff(image, warp_backward(other, flow)), (3, 3))
+    return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
+
+
+def _invert(step: Correspondence) -> Correspondence:
+    """Return the opposite correspondence of neighboring frames; estimating it takes longer and is no better."""
+    opposite = -step.flow
+    return _add_confidence(warp_backward(opposite, opposite), *step.images[::-1])
 
 
 def _join(rest: Correspondence, step: Correspondence) -> Correspondence:
