@@ -74,7 +74,7 @@ def test_jobs_keep_their_keys_and_give_all_results(tmp_path: Path) -> None:
     tasks.upgrade(folder, Limits(), lambda done, total: None)
     assert len(json.loads((folder / "times.json").read_text())["times"]) == 12
     preview = Preview(folder / "preview.mp4")
-    with JobResults(folder, open_upload(folder, Limits()), 0.5, preview.frames) as results:
+    with JobResults(folder, open_upload(folder, Limits()), 0.5, preview.shots) as results:
         assert len(results.maps) == len(list(preview.frames(range(12)))) == 12
 
 

@@ -1,5 +1,7 @@
 """With three passes, SAM 2 mends what the network gets wrong in some frames."""
 
+from unittest.mock import Mock
+
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
@@ -8,7 +10,8 @@ from isomer import Segmenter
 from isomer.errors import InputError
 from isomer.formats import BATCH_MANIFEST
 from isomer.objects.close_up import iou
-from isomer.objects.redrawing import replace_object
+from isomer.objects.redrawing import Redrawer, replace_object
+from isomer.objects.references import Reference
 from isomer.options import VideoOptions
 from isomer.output_settings import resume_options
 
@@ -39,6 +42,29 @@ def test_a_missing_part_comes_from_other_frames_and_each_shot_has_its_own_object
     assert iou(segment(images, passes=1)[2], one[2][1] > 0) < 0.6
     for mask, (_, truth) in zip(segment(images), one + other, strict=True):
         assert iou(mask, truth > 0) > 0.9
+
+
+@pytest.mark.parametrize(("failing", "redrawn"), [(None, [0, 2, 4]), (1, [0, 1, 3, 4])])
+def test_key_frames_are_skipped_only_if_their_maps_are_as_expected(monkeypatch, failing, redrawn):
+    backend, seen, redraw = ForgetfulBackend(), [], Redrawer.__call__
+    backend.calls = 3 if failing is None else 2 - failing
+    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_: backend)
+    monkeypatch.setattr(Redrawer, "__call__", lambda self, n, *rest: seen.append(n) or redraw(self, n, *rest))
+    frames, truths = zip(*render_boxes([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 9), strict=True)
+    results = Segmenter(passes=3, key_interval=2, smoothing=0)([frame.image for frame in frames])
+    assert min(iou(result.mask(), truth > 0) for result, truth in zip(results, truths, strict=True)) > 0.9
+    assert seen == redrawn
+
+
+@pytest.mark.parametrize(("areas", "is_followed"), [((2, 6, 18, 50), True), ((2, 2, 45, 50), False)])
+def test_what_is_suddenly_large_is_followed_only_while_the_maps_show_it(monkeypatch, areas, is_followed):
+    close_up = Mock()
+    monkeypatch.setattr("isomer.objects.redrawing.CloseUp", lambda *_: close_up)
+    redraw = Redrawer({0: Reference(None, 0.02)})
+    for position, area in enumerate(areas):
+        close_up.find.return_value.logits = logits = area - np.arange(100, dtype=np.float32)[None]
+        result = redraw(position, None, (logits > 0) & (position < 3))
+    assert (result > 0).any() == is_followed
 
 
 def test_nothing_is_drawn_in_a_video_without_an_object(segment):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -97,6 +98,39 @@ def test_one_correction_after_the_other_is_all_at_once(client: TestClient, job: 
         client.post(f"/v1/jobs/{other['id']}/corrections", json=one)
     for one, two in zip(masks(client, job), masks(client, other), strict=True):
         np.testing.assert_array_equal(one, two)
+
+
+def test_one_picture_is_that_of_the_whole_preview(client, job):
+    address = f"/v1/jobs/{job['id']}"
+    for correction in CORRECTION, {"frame": 20, "box": [0.05, 0.7, 0.2, 0.25]}, {"frame": 31, "add": [[0.9, 0.1]]}:
+        client.post(f"{address}/corrections", json=correction)
+        pictures = {n: gray(client.get(f"{address}/preview/{n}").content) for n in (correction["frame"], 0)}
+        preview = decoded(client.get(f"{address}/preview").content)
+        for n, picture in pictures.items():
+            assert np.abs(picture[64:] - preview[n][64:].astype(int)).mean() < 2
+    for n in -1, LENGTH:
+        assert client.get(f"{address}/preview/{n}").json()["detail"].endswith("choose one of 0 to 89")
+
+
+def test_the_clicked_frame_does_not_wait_for_its_shot(client, job, tmp_path_factory):
+    address = f"/v1/jobs/{job['id']}"
+    before = gray(client.get(f"{address}/preview/{FRAME}").content)
+    client.post(f"{address}/corrections", json=CORRECTION)
+    assert before[64 + 32, 72, 0] > 127 > gray(client.get(f"{address}/preview/{FRAME}").content)[64 + 32, 72, 0]
+    [folder] = tmp_path_factory.getbasetemp().rglob(job["id"])
+    assert not list(folder.glob("corrected-*"))
+
+
+def test_undo_interrupts_a_redrawing(client, job):
+    address = f"/v1/jobs/{job['id']}"
+    client.post(f"{address}/corrections", json=CORRECTION | {"redraw": True})
+    with ThreadPoolExecutor() as pool:
+        preview = pool.submit(client.get, f"{address}/preview?interruptible=true")
+        while not (client.get(f"{address}/results").json() or preview.done()):
+            time.sleep(0.01)
+        client.delete(f"{address}/corrections/last")
+    assert preview.result().json() == {"detail": "the corrections have changed; request it again"}
+    assert masks(client, job)[FRAME][32, 72] == 255
 
 
 def test_what_a_person_adds_is_an_object_that_can_be_left_out(client: TestClient, job: dict[str, Any]) -> None:

@@ -6,7 +6,7 @@ regression on the features of the corrected frame keeps it from drifting, and fi
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 
 import cv2
@@ -68,11 +68,19 @@ class AddedObject:
         # Signs and other small things hardly stand out in the regression; the flow alone carries them.
         self._certainty = float(np.average(self._find_similar(position), weights=self._map))
 
-    def write(self, object_id: int, maps: EditedMaps, labels: EditedMaps, threshold: float) -> None:
+    def write(
+        self,
+        object_id: int,
+        maps: EditedMaps,
+        labels: EditedMaps,
+        threshold: float,
+        report: Callable[[int, int], object],
+    ) -> None:
         """Add the object to the maps and the labels of the other frames; objects that are there keep their pixels."""
         others = sorted({*object_ids(labels[self._shot[self._start].position])} - {object_id})
         for scenes in self._shot[self._start + 1 :], self._shot[: self._start][::-1]:
             for position, probability in self._follow(scenes, labels, others):
+                report(abs(position - scenes[0].position) + 1, len(scenes))
                 ids, values = labels[position], maps[position]
                 mask = resize_map(probability, *ids.shape) >= threshold
                 is_free = (ids == 0) | (ids == object_id)

@@ -13,9 +13,9 @@ from isomer.media.annotations.rle import decode_rle
 from isomer.objects.fading_corrections import REACH as FADING_REACH
 from isomer.objects.fading_corrections import apply_fading_corrections
 from isomer.objects.redrawn_shots import ShotRedrawer
-from isomer.objects.shot_corrections import apply_shot_corrections
-from isomer.objects.shot_frames import REACH, find_affected_frames
+from isomer.objects.shot_frames import ShotReader, find_affected_frames
 from isomer.objects.tracked_object import EditedMaps, MapSequence, TrackedObject, update_object
+from isomer.objects.video_corrector import VideoCorrector
 from isomer.objects.video_objects import VideoObjects
 
 __all__ = ["Correction", "EditedMaps", "apply_corrections"]
@@ -100,7 +100,7 @@ class Correction:
 
 
 def apply_corrections(
-    read_frames: Callable[[Collection[int]], Iterable[Frame]],
+    read_frames: Callable[[Collection[int]], Iterable[Frame]] | ShotReader,
     maps: MapSequence,
     objects: VideoObjects,
     corrections: Sequence[Correction],
@@ -112,9 +112,10 @@ def apply_corrections(
     """Apply corrections, in their order, to probability maps times 255 and to objects; return both.
 
     `read_frames` reads frames of the video in order, at least those at the given positions. The labels of the returned
-    objects are `EditedMaps`, too. The first `done` corrections are in the maps already. While a shot is redrawn,
+    objects are `EditedMaps`, too. The first `done` corrections are in the maps already. While a shot is changed,
     `report` is called with the number of its finished key frames and that of all.
     """
+    reader = read_frames if isinstance(read_frames, ShotReader) else ShotReader(read_frames)
     times = objects.frame_times
     positions = {frame.index: position for position, frame in enumerate(times)}
     edited = EditedMaps(maps)
@@ -124,13 +125,21 @@ def apply_corrections(
         located = [(positions[c.frame], c) for c in corrections[start:end] if c.frame in positions and c.changes_frame]
         for holds, run in groupby(located, lambda item: item[1].holds):
             group, labels = list(run), EditedMaps(objects.labels)
-            apply, reach = (apply_shot_corrections, REACH) if holds else (apply_fading_corrections, FADING_REACH)
-            frames = read_frames(find_affected_frames((position for position, _ in group), len(times), reach))
-            objects = _update(objects, apply(frames, edited, labels, objects, group, threshold), labels)
+            if holds:
+                corrector = VideoCorrector(reader, edited, objects, group, threshold)
+                corrector.write_shots(edited, labels, report)
+                objects = _update(objects, corrector.objects.values(), labels)
+            else:
+                frames = reader.read_frames(find_affected_frames(dict(group), len(times), FADING_REACH))
+                objects = _update(
+                    objects, apply_fading_corrections(frames, edited, labels, objects, group, threshold), labels
+                )
         last = corrections[end - 1]
         if last.redraw and last.frame in positions:
             labels = EditedMaps(objects.labels)
-            shot = ShotRedrawer(read_frames, times, positions[last.frame], edited, labels, threshold, last.detail)
+            shot = ShotRedrawer(
+                reader.read_frames, times, positions[last.frame], edited, labels, threshold, last.detail
+            )
             ids = {obj.id for obj in objects.objects if last.object_id in (None, obj.id)}
             # Together with the others, SAM 2 would lose an added object that is far from them.
             parts = filter(None, [ids & known_ids, *({added} for added in sorted(ids - known_ids))])

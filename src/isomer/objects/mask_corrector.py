@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cache
 
 import cv2
 import numpy as np
@@ -75,6 +76,9 @@ class MaskCorrector:
         probability = self._decode({"features": features.values[None], "guides": guides[None]})[0][0]
         probability = np.maximum(probability, _ADDED * on)
         return np.asarray(np.where(off > 0, np.minimum(probability, _REMOVED), probability), np.float32)
+
+
+load_corrector = cache(MaskCorrector)
 
 
 def resize_frame(image: NDArray[np.uint8]) -> NDArray[np.uint8]:

@@ -8,10 +8,9 @@ videos does not run again, and what resembles no corrected cell stays.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
-from functools import lru_cache, partial
-from itertools import groupby
-from operator import itemgetter
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 import cv2
@@ -21,18 +20,19 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
 from isomer.flow.warp import resize_map
-from isomer.media import Frame, LabelMap
+from isomer.media import LabelMap
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import extend_labels, object_ids, resize_labels
 from isomer.objects.added_objects import AddedObject, find_added_objects
 from isomer.objects.change_model import ChangeModel, change_probability, to_logits
 from isomer.objects.click_regions import find_cells, find_regions, limit_change, remove_clicked_regions
+from isomer.objects.close_up import Mask
 from isomer.objects.label_memory import LabelMemory
-from isomer.objects.mask_corrector import Clicks, FrameFeatures, MaskCorrector, Probability
+from isomer.objects.mask_corrector import Clicks, FrameFeatures, Probability, load_corrector
 from isomer.objects.region_changes import remove_remainders, remove_whole_regions
-from isomer.objects.shot_frames import FLOW_SIDE, Scene, read_shots
-from isomer.objects.tracked_object import EditedMaps, MapSequence, TrackedObject, add_object, next_id
-from isomer.objects.video_objects import VideoObjects
+from isomer.objects.shot_frames import FLOW_SIDE, Scene, Shot
+from isomer.objects.tracked_object import EditedMaps, MapSequence
+from isomer.prefetch import prefetch
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
 if TYPE_CHECKING:
@@ -41,7 +41,6 @@ if TYPE_CHECKING:
 _REMOVAL = 3.0  # decrease of the logits of an object that was removed from all corrected frames
 _MIN_CHANGE = 0.1  # change of the probability from which on a pixel of a corrected frame follows the network
 _MIN_SIMILARITY = 0.6  # cosine below which a region is another object than the main one of most key frames
-_MATCHER = KeyFrameMatcher(size=2 * FLOW_SIDE)
 
 
 class FrameMasks(NamedTuple):
@@ -60,35 +59,6 @@ class _KeyFrame(NamedTuple):
     is_relabeled: NDArray[np.bool_]  # pixels whose object has another ID than before, bool [h, w]
 
 
-def apply_shot_corrections(
-    frames: Iterable[Frame],
-    maps: EditedMaps,
-    labels: EditedMaps,
-    objects: VideoObjects,
-    corrections: Sequence[tuple[int, Correction]],
-    threshold: float,
-) -> Iterable[TrackedObject]:
-    """Change maps and labels by corrections, given with the positions of their frames, and return all objects."""
-    positions = {frame.index: position for position, frame in enumerate(objects.frame_times)}
-    corrected = {position for position, _ in corrections}
-    shots = [
-        ShotCorrector(shot, maps, objects.labels, threshold, corrected)
-        for shot in read_shots(frames, positions, corrected)
-    ]
-    by_id = {obj.id: obj for obj in objects.objects}
-    for position, run in groupby(corrections, itemgetter(0)):
-        shot, follows = next(shot for shot in shots if position in shot), False
-        for _, correction in run:
-            follows |= correction.follows and correction.may_add
-            for object_id in shot.correct(position, correction, next_id(by_id)):
-                by_id.setdefault(object_id, add_object(object_id, objects.frame_times[position]))
-        if follows:
-            shot.follow_added_objects(position)
-    for shot in shots:
-        shot.write(maps, labels)
-    return by_id.values()
-
-
 class ShotCorrector:
     """Corrects some frames of a shot, then the others accordingly.
 
@@ -97,27 +67,13 @@ class ShotCorrector:
         maps: Probability maps of the video times 255.
         labels: Label maps of the video.
         threshold: Minimum probability of an object.
-        corrected: Positions of the frames to correct.
     """
 
-    def __init__(
-        self,
-        shot: Sequence[Scene],
-        maps: MapSequence,
-        labels: MapSequence,
-        threshold: float,
-        corrected: Collection[int],
-    ) -> None:
-        self._shot, self._threshold, self._network = shot, threshold, _load_network()
+    def __init__(self, shot: Shot, maps: MapSequence, labels: MapSequence, threshold: float) -> None:
+        self._shot, self._keys, self._features = shot
+        self._shape = next(iter(shot.features.values())).shape
+        self._threshold, self._network = threshold, load_corrector()
         self._clicks: defaultdict[tuple[int, int | None], Clicks] = defaultdict(Clicks)
-        self._keys: dict[int, NDArray[np.float32]] = {}  # of all key frames; see `FrameFeatures.keys`
-        self._features: dict[int, FrameFeatures] = {}  # of the frames to correct
-        for scene in shot:
-            if scene.image is not None:
-                features = self._network.read_frame(scene.image)
-                self._keys[scene.position], self._shape = features.keys.copy(), features.shape
-                if scene.position in corrected:
-                    self._features[scene.position] = features
         self._start_from(maps, labels)
 
     def _start_from(self, maps: MapSequence, labels: MapSequence) -> None:
@@ -152,24 +108,37 @@ class ShotCorrector:
         self._memory.add(position, features.keys, masks.labels, original.labels)
         return object_ids(masks.labels)
 
-    def follow_added_objects(self, position: int) -> None:
-        """Put the objects that corrections have added to a frame into all frames, as if they had been found there."""
-        masks = self._corrected[position]
-        added = find_added_objects(self._read_masks(position).labels, masks.labels)
-        if not added:
-            return
+    def read_corrected_frame(self, position: int) -> tuple[NDArray[np.uint8], LabelMap]:
+        """Return the map and the labels that `write` gives a corrected frame."""
+        key_frame = self._correct_key_frame(self._shot[position - self._shot[0].position])
+        return self._correct_maps(position, key_frame.change, key_frame)
+
+    def find_added_objects(self, position: int) -> dict[int, Mask]:
+        """Return the masks of the objects that corrections have added to a frame, by ID."""
+        return find_added_objects(self._read_masks(position).labels, self._corrected[position].labels)
+
+    def follow_added_objects(self, position: int, added: dict[int, Mask], report: Callable[[int, int], object]) -> None:
+        """Put objects of a frame into all frames, as if they had been found there."""
         maps, labels = EditedMaps(self._maps), EditedMaps(self._labels)
-        self.write(maps, labels)
+        self.write(maps, labels, report)
         for object_id, mask in added.items():
-            AddedObject(self._shot, self._keys, position, mask).write(object_id, maps, labels, self._threshold)
+            AddedObject(self._shot, self._keys, position, mask).write(object_id, maps, labels, self._threshold, report)
         self._start_from(maps, labels)
 
-    def write(self, maps: EditedMaps, labels: EditedMaps) -> None:
-        """Write the corrected masks of all frames of the shot."""
+    def write(self, maps: EditedMaps, labels: EditedMaps, report: Callable[[int, int], object]) -> None:
+        """Write the corrected masks of all frames of the shot; `report` gets the number of finished key frames."""
         if not self._corrected:  # since the last added object
             for position, _, _ in self._shot:
                 maps[position], labels[position] = self._maps[position], self._labels[position]
             return
+        with closing(prefetch(self._predict_intervals())) as intervals:
+            for count, changes in enumerate(intervals, start=1):
+                for position, (change, nearest) in changes.items():
+                    maps[position], labels[position] = self._correct_maps(position, change, nearest)
+                report(count, len(self._keys))
+
+    def _predict_intervals(self) -> Iterator[dict[int, tuple[NDArray[np.float32], _KeyFrame]]]:
+        """Yield the changes of each key frame and of the frames before it, as `_interpolate` returns them."""
         before: _KeyFrame | None = None
         between: list[Scene] = []
         for scene in self._shot:
@@ -177,11 +146,7 @@ class ShotCorrector:
                 between.append(scene)
                 continue
             after = self._correct_key_frame(scene)
-            changes = {scene.position: (after.change, after)}
-            if before is not None:
-                changes |= _interpolate(before, after, between)
-            for position, (change, nearest) in changes.items():
-                maps[position], labels[position] = self._correct_maps(position, change, nearest)
+            yield {scene.position: (after.change, after)} | (_interpolate(before, after, between) if before else {})
             before, between = after, []
 
     def _read_masks(self, position: int) -> FrameMasks:
@@ -318,9 +283,10 @@ def _interpolate(
     before: _KeyFrame, after: _KeyFrame, between: Sequence[Scene]
 ) -> dict[int, tuple[NDArray[np.float32], _KeyFrame]]:
     """Return the change of the logits and the nearest key frame of the frames between two key frames, by position."""
-    grays = [_MATCHER.gray(key.scene.frame) for key in (before, after)]
+    matcher = KeyFrameMatcher(size=2 * FLOW_SIDE)
+    grays = [matcher.gray(key.scene.frame) for key in (before, after)]
     count = len(between)
-    links = [_MATCHER.between(scene.frame, n / (count + 1), *grays) for n, scene in enumerate(between, start=1)]
+    links = [matcher.between(scene.frame, n / (count + 1), *grays) for n, scene in enumerate(between, start=1)]
     changes = interpolate(before.change, after.change, links)
     return {
         scene.position: (change, before if 2 * n <= count else after)
@@ -372,8 +338,3 @@ def _click_box(box: tuple[float, float, float, float]) -> Clicks:
     x, y, width, height = box
     corners = tuple((column, row) for column in (x, x + width) for row in (y, y + height))
     return Clicks(((x + width / 2, y + height / 2),), corners)
-
-
-@lru_cache(maxsize=1)
-def _load_network() -> MaskCorrector:
-    return MaskCorrector()

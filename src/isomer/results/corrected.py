@@ -5,15 +5,16 @@ from __future__ import annotations
 import hashlib
 import json
 import zipfile
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.media import Frame
 from isomer.objects.corrections import Correction, apply_corrections
+from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import EditedMaps, MapSequence
+from isomer.objects.video_corrector import VideoCorrector
 from isomer.objects.video_objects import VideoObjects
 from isomer.results.archive import create_archive, read_objects, read_stored_maps, store_maps, store_objects
 
@@ -23,7 +24,7 @@ class CorrectionCache:
     """Applies corrections as `apply_corrections` does, with its arguments. Its files can be deleted at any time."""
 
     prefix: Path  # start of the paths of the files; another one for other maps, objects or thresholds
-    read_frames: Callable[[Collection[int]], Iterable[Frame]]
+    reader: ShotReader
     maps: MapSequence
     objects: VideoObjects
     threshold: float
@@ -40,7 +41,7 @@ class CorrectionCache:
         done = max((count for count, correction in enumerate(corrections[:-1], 1) if correction.redraw), default=0)
         maps, objects = self.apply(corrections[:done])
         maps, objects = apply_corrections(
-            self.read_frames, maps, objects, corrections, self.threshold, done=done, report=self.report
+            self.reader, maps, objects, corrections, self.threshold, done=done, report=self.report
         )
         if (store or corrections[-1].redraw) and maps.edited:
             with suppress(OSError, InputError), create_archive(path) as archive:  # the folder may be read-only
@@ -48,6 +49,23 @@ class CorrectionCache:
                 store_maps(archive, "objects", EditedMaps(objects.labels).edited.items())
                 store_objects(archive, objects.objects)
         return maps, objects
+
+    def apply_to_frame(self, corrections: Sequence[Correction], index: int) -> tuple[EditedMaps, VideoObjects]:
+        """Return maps and labels that are right in one frame; for that of the last correction this is much faster.
+
+        After an object was added in another frame, single pixels may differ from those of `apply`.
+        """
+        times = self.objects.frame_times
+        positions = {frame.index: position for position, frame in enumerate(times)}
+        done = max((n for n, c in enumerate(corrections, 1) if c.redraw or not c.holds), default=0)
+        while done < len(corrections) and corrections[-1].frame == index:
+            maps, objects = self.apply(corrections[:done], store=True)
+            labels, rest = EditedMaps(objects.labels), [(positions[c.frame], c) for c in corrections[done:]]
+            corrector = VideoCorrector(self.reader, maps, objects, rest, self.threshold)
+            done += corrector.write_last_frame(maps, labels)
+            if done == len(corrections):
+                return maps, VideoObjects(list(corrector.objects.values()), times, labels)
+        return self.apply(corrections, store=True)
 
     def _read(self, path: Path) -> tuple[EditedMaps, VideoObjects]:
         maps, labels = EditedMaps(self.maps), EditedMaps(self.objects.labels)

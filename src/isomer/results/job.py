@@ -14,7 +14,7 @@ from __future__ import annotations
 
 import json
 import zipfile
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
@@ -23,8 +23,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.backward import add_backward_flow
-from isomer.media import Frame, FrameSource, SegmentedFrame
+from isomer.media import FrameSource, SegmentedFrame
 from isomer.objects.corrections import Correction, EditedMaps
+from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import FrameTime, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
@@ -61,11 +62,11 @@ class JobResults:
         folder: Path,
         source: FrameSource,
         threshold: float,
-        read_preview: Callable[[Collection[int]], Iterable[Frame]],
+        shots: ShotReader,
         report: Callable[[int, int], object] = lambda count, total: None,
     ) -> None:
         self._folder, self._source, self._threshold = folder, source, threshold
-        self._read_preview, self._report = read_preview, report
+        self._shots, self._report = shots, report
 
     def __enter__(self) -> JobResults:
         with ExitStack() as resources:
@@ -87,11 +88,14 @@ class JobResults:
         labels = open_stored_maps(archive, "objects", len(self.frame_times))
         return VideoObjects(read_objects(archive), self.frame_times, labels)
 
-    def corrected(self, corrections: Sequence[CorrectionData]) -> tuple[EditedMaps, VideoObjects]:
-        """Return the maps and the objects with corrections; the result is stored for the next call."""
+    def corrected(
+        self, corrections: Sequence[CorrectionData], frame: int | None = None
+    ) -> tuple[EditedMaps, VideoObjects]:
+        """Return the maps and the objects with corrections, stored for the next call; or those for one `frame`."""
         prefix = self._folder / f"corrected-{self._threshold:.2f}"
-        cache = CorrectionCache(prefix, self._read_preview, self.maps, self.objects(), self._threshold, self._report)
-        return cache.apply([Correction.from_dict(dict(correction)) for correction in corrections], store=True)
+        cache = CorrectionCache(prefix, self._shots, self.maps, self.objects(), self._threshold, self._report)
+        parsed = [Correction.from_dict(dict(correction)) for correction in corrections]
+        return cache.apply(parsed, store=True) if frame is None else cache.apply_to_frame(parsed, frame)
 
     def _track_objects(self, path: Path) -> None:
         frames = (

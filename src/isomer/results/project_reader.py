@@ -12,6 +12,7 @@ from typing import Any
 from isomer.errors import ArgumentError, InputError, reason
 from isomer.media import Frame, open_frames
 from isomer.media.reading.sampling import SampledFrames
+from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.option_group import get_options
@@ -70,9 +71,10 @@ class ProjectReader:
         """
         project, threshold = self.project, self.project.options.threshold
         prefix = self._path.with_suffix(".cache") / f"{self._checksum:08x}-{threshold}"
+        reader = ShotReader(lambda _: self.frames())
         is_slow = any(correction.redraw for correction in project.corrections)
         with Progress(None, "key frame", shown=progress and is_slow) as bar:
-            cache = CorrectionCache(prefix, lambda _: self.frames(), self._maps, self._objects, threshold, bar.report)
+            cache = CorrectionCache(prefix, reader, self._maps, self._objects, threshold, bar.report)
             maps, self.objects = cache.apply(project.corrections)
         return maps
 

@@ -23,6 +23,7 @@ from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
+from isomer.prefetch import Stages
 from isomer.runtime import create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
@@ -36,7 +37,6 @@ from isomer.segment.key_frames import KeyFrame, Prediction, Probability, group_b
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
 from isomer.segment.parking import FrameParking
-from isomer.segment.prefetch import Stages
 from isomer.segment.smoothing import add_neighbors, smooth
 
 if TYPE_CHECKING:

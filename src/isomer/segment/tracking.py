@@ -24,6 +24,7 @@ from isomer.objects.tracked_object import TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
+from isomer.prefetch import prefetch
 from isomer.progress import Progress
 from isomer.results.project import SUFFIX, is_project
 from isomer.results.project_reader import ProjectReader, refuse_other_results
@@ -31,7 +32,6 @@ from isomer.results.project_writer import create_project, relative_video_path
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.key_frames import Prediction
 from isomer.segment.pass_progress import FramesWithProgress
-from isomer.segment.prefetch import prefetch
 from isomer.segment.segmenter import Segmenter, upsample_predictions
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 

@@ -22,6 +22,13 @@ class StorageFullError(InputError):
         super().__init__(reason)
 
 
+class OutdatedError(InputError):
+    """A result was not finished, because the corrections of its job have changed."""
+
+    def __init__(self, reason: str = "the corrections have changed; request it again") -> None:
+        super().__init__(reason)
+
+
 @contextmanager
 def report_full_disk() -> Iterator[None]:
     """Turn errors of a full disk or quota into `StorageFullError`."""

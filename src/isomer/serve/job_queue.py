@@ -172,9 +172,7 @@ class JobQueue:
 
     async def correct(self, job: Job, correction: dict[str, Any]) -> None:
         """Add a correction to a finished job, as `isomer.objects.corrections.Correction.from_dict` takes it."""
-        frames = job.frames_total or 0
-        if correction["frame"] >= frames:
-            raise InputError(f"frame: {correction['frame']} is not in the video; choose one of 0 to {frames - 1}")
+        job.check_frame(correction["frame"])
         if len(job.corrections) >= CORRECTIONS:
             raise InputError(f"correction: the job has {CORRECTIONS}, and takes no more; undo some")
         await self._save_corrections(job, [*job.corrections, correction])

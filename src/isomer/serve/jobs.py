@@ -115,6 +115,12 @@ class Job:
         """The name without its suffix."""
         return self.name.rpartition(".")[0] or self.name
 
+    def check_frame(self, index: int) -> None:
+        """Raise InputError if the video has no frame of this index."""
+        frames = self.frames_total or 0
+        if not 0 <= index < frames:
+            raise InputError(f"frame: {index} is not in the video; choose one of 0 to {frames - 1}")
+
 
 def _read_corrections(content: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the corrections of a record; those of earlier versions get the keys that keep their effect."""

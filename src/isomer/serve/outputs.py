@@ -20,7 +20,7 @@ from isomer.serve.errors import QueueFullError
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import BACKGROUNDS, UPLOADED, Job
 from isomer.serve.log import log_event
-from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, ResultRequest
+from isomer.serve.result_tasks import FRAME, OBJECTS, PREVIEW, PROJECT, ResultRequest
 from isomer.serve.worker_process import WorkerError, WorkerProcess
 
 _HEADER_BYTES = 2**20  # maximum size of the headers and indices of a result in bytes
@@ -67,8 +67,10 @@ class OutputCache:
             raise InputError(f"background={UPLOADED}:{name}: no such file; upload it again")
         return path
 
-    async def get(self, job: Job, kind: str, values: Mapping[str, Any]) -> Path:
-        """Return the file of a result: a format of `isomer.media.OUTPUT_FORMATS`, `preview`, `objects` or `project`."""
+    async def get(
+        self, job: Job, kind: str, values: Mapping[str, Any], *, frame: int | None = None, interruptible: bool = False
+    ) -> Path:
+        """Return the file of a result, see `ResultRequest`; if `interruptible`, other corrections stop writing it."""
         folder = await self._find_folder(job)
         source, _, name = str(values.get("background", "")).partition(":")
         background = {"background": self.find_background(job, name)} if source == UPLOADED else {}
@@ -82,12 +84,12 @@ class OutputCache:
             options = replace(options, formats=(kind,))
             if not OUTPUT_FORMATS[kind].shows_background:
                 options = replace(options, background=VideoOptions.background)
-        request = ResultRequest(kind, options, tuple(job.corrections), job.name)
-        path = folder / "results" / _digest(request) / f"{kind}{result_suffix(kind)}"
+        request = ResultRequest(kind, options, tuple(job.corrections), job.name, frame)
+        path = folder / "results" / _digest(request) / f"{kind}{frame or ''}{result_suffix(kind)}"
         if not path.exists():
             if len(self._writing) > self.store.limits.queue:
                 raise QueueFullError
-            await self.write_once(path, lambda: self._write(job, request, path))
+            await self.write_once(path, lambda: self._write(job, request, path, interruptible))
         return path
 
     async def write_once(self, path: Path, write: Callable[[], Coroutine[Any, Any, None]]) -> None:
@@ -115,7 +117,7 @@ class OutputCache:
             await self.write_once(maps, lambda: self._upgrade(job))
         return folder
 
-    async def _write(self, job: Job, request: ResultRequest, path: Path) -> None:
+    async def _write(self, job: Job, request: ResultRequest, path: Path, interruptible: bool) -> None:
         async with self._reserve_storage(job, request.kind) as max_bytes:
             arguments = self.store.path(job), request, path, self.store.limits, max_bytes
             try:
@@ -125,6 +127,7 @@ class OutputCache:
                     *arguments,
                     seconds=self.store.limits.job_seconds,
                     report=lambda done, total: self._progress.update({path: (done, total)}),
+                    is_outdated=lambda: interruptible and _is_outdated(request, job),
                 )
             except asyncio.CancelledError:
                 await asyncio.to_thread(self.worker.kill, job)
@@ -154,6 +157,12 @@ class OutputCache:
                     await asyncio.to_thread(self.store.measure, job)
 
 
+def _is_outdated(request: ResultRequest, job: Job) -> bool:
+    """Whether a job has other corrections now; later ones build on a redrawing, so that goes on unless it is undone."""
+    begun = list(request.corrections)
+    return begun != (job.corrections[: len(begun)] if begun and begun[-1].get("redraw") else job.corrections)
+
+
 def _digest(request: ResultRequest) -> str:
     """Return a name for the folder of a result, which differs for other options or corrections."""
     text = json.dumps([vars(request.options), request.corrections], sort_keys=True, default=str)
@@ -162,5 +171,5 @@ def _digest(request: ResultRequest) -> str:
 
 def result_suffix(kind: str) -> str:
     """Return the suffix of a result's file, that of a zip for a folder."""
-    suffix = {PREVIEW: ".mp4", OBJECTS: ".json", PROJECT: ".zip"}.get(kind)
+    suffix = {PREVIEW: ".mp4", FRAME: ".jpg", OBJECTS: ".json", PROJECT: ".zip"}.get(kind)
     return suffix or Path(OUTPUT_FORMATS[kind].suffix).suffix or ".zip"

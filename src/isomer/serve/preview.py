@@ -10,7 +10,7 @@ import math
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
-from itertools import groupby
+from itertools import groupby, starmap
 from pathlib import Path
 from typing import TypeVar
 
@@ -19,16 +19,19 @@ import cv2
 import numpy as np
 from av.container import InputContainer
 from av.packet import Packet
+from av.video.reformatter import VideoReformatter
 from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
 from isomer.files import FileTransaction
 from isomer.flow.warp import resize_map
-from isomer.media import Frame, OutputFormat, RenderOptions, SegmentedFrame, open_output
+from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
 from isomer.media.frame import Source, display_size, get_audio
 from isomer.media.reading.audio import AudioSource
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.video import open_h264
+from isomer.objects.shot_frames import ShotReader
+from isomer.prefetch import Stages
 from isomer.segment.edges.refinement import EdgeRefiner
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
@@ -56,16 +59,24 @@ def create_preview_format(source: Source, has_audio: bool = True) -> OutputForma
     """
     width, height = _preview_size(source)
 
-    def stack(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
-        values = probability_to_uint8(_resize(frame.probability, (width, height)))
-        return np.vstack((_resize(frame.image, (width, height)), cv2.cvtColor(values, cv2.COLOR_GRAY2RGB)))
-
     def open_writer(path: Path, source: Source, transaction: FileTransaction) -> FrameWriter:
         audio = get_audio(source) if has_audio else None
         preview = _PreviewSource(source.path, (width, 2 * height), source.fps, source.count, audio)
         return open_h264(path, preview, transaction, crf="22", g=str(_KEY_FRAME_INTERVAL), bf="0")
 
-    return OutputFormat(stack, open_writer, "_preview.mp4", "H.264 video, each frame above its map")
+    return OutputFormat(
+        lambda frame, _: stack_with_map(frame, source),
+        open_writer,
+        "_preview.mp4",
+        "H.264 video, each frame above its map",
+    )
+
+
+def stack_with_map(frame: SegmentedFrame, source: Source) -> NDArray[np.uint8]:
+    """Return a picture of the preview."""
+    size = _preview_size(source)
+    values = probability_to_uint8(_resize(frame.probability, size))
+    return np.vstack((_resize(frame.image, size), cv2.cvtColor(values, cv2.COLOR_GRAY2RGB)))
 
 
 def _preview_size(source: Source) -> tuple[int, int]:
@@ -93,6 +104,7 @@ class Preview:
             packets = list(_read_packets(container))
         self._timestamps = [packet.pts or 0 for packet in packets]
         self._key_frames = [position for position, packet in enumerate(packets) if packet.is_keyframe]
+        self.shots = ShotReader(self.frames)
 
     def frames(self, positions: Collection[int]) -> Iterator[Frame]:
         """Yield the frames at some positions, in order."""
@@ -106,18 +118,23 @@ class Preview:
         changed: Collection[int],
         get_map: Callable[[int], NDArray[np.uint8]],
         edges: str,
+        report: Callable[[int, int], object],
     ) -> None:
         """Write the preview with other probability maps, times 255, at the changed positions."""
+
+        def render(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
+            if frame.index in changed:
+                return render_preview(frame, source, get_map(frame.index), edges)
+            return SegmentedFrame.from_frame(frame, probability_from_uint8(values))
+
         output = create_preview_format(source, has_audio=False)
         new_packets: dict[int, Packet[VideoStream]] = {}
         for positions in self._find_runs(changed):
             run = path.with_name(f"{path.stem}-{positions[0]}{path.suffix}")
-            with open_output(output, run, source) as writer:
-                for frame, values in self._decode(positions):
-                    if frame.index in changed:
-                        writer.write(render_preview(frame, source, get_map(frame.index), edges))
-                    else:
-                        writer.write(SegmentedFrame.from_frame(frame, probability_from_uint8(values)))
+            with open_output(output, run, source) as writer, Stages(2) as stages:
+                for frame in stages.prefetch(starmap(render, stages.prefetch(self._decode(positions)))):
+                    writer.write(frame)
+                    report(frame.index, len(self._timestamps))
             with av.open(str(run)) as container:
                 new_packets |= zip(positions, _read_packets(container), strict=True)
             run.unlink()
@@ -149,7 +166,7 @@ class Preview:
 
     def _decode(self, positions: Collection[int]) -> Iterator[tuple[Frame, NDArray[np.uint8]]]:
         """Yield frames at some positions, in order, each with its probability map times 255, uint8 [H, W]."""
-        needed = set(positions)
+        needed, reformatter = set(positions), VideoReformatter()
         position_at = {timestamp: position for position, timestamp in enumerate(self._timestamps)}
         with av.open(str(self._path)) as container:
             stream = container.streams.video[0]
@@ -160,7 +177,8 @@ class Preview:
                 for decoded in container.decode(stream):
                     position = position_at[decoded.pts or 0]
                     if position in needed:
-                        image, values = np.split(decoded.to_ndarray(format="rgb24"), 2)
+                        picture = reformatter.reformat(decoded, format="rgb24", threads=1).to_ndarray()
+                        image, values = np.split(picture, 2)
                         time = float(decoded.time or 0)
                         frame = Frame(position, np.ascontiguousarray(image), time, f"{position:05d}")
                         yield frame, np.ascontiguousarray(values[..., 0])

@@ -18,7 +18,7 @@ from isomer.serve.job_routes import find_finished_job
 from isomer.serve.jobs import Job
 from isomer.serve.outputs import result_suffix
 from isomer.serve.query import read_options
-from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT
+from isomer.serve.result_tasks import FRAME, OBJECTS, PREVIEW, PROJECT
 
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
 
@@ -75,9 +75,20 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         return find_finished_job(queue, job_id)
 
     @router.get("/preview", response_class=FileResponse)
-    async def preview(job_id: str, values: dict[str, Any] = preview_options) -> Any:
-        """Get the video of the page: each frame above its probability map, H.264."""
-        return FileResponse(await queue.results.get(find(job_id), PREVIEW, values), media_type="video/mp4")
+    async def preview(job_id: str, interruptible: bool = False, values: dict[str, Any] = preview_options) -> Any:
+        """Get the video of the page: each frame above its probability map, H.264.
+
+        If it is `interruptible` and the corrections change while it is written, the answer is 422.
+        """
+        path = await queue.results.get(find(job_id), PREVIEW, values, interruptible=interruptible)
+        return FileResponse(path, media_type="video/mp4")
+
+    @router.get("/preview/{frame}", response_class=FileResponse)
+    async def preview_frame(job_id: str, frame: int, values: dict[str, Any] = preview_options) -> Any:
+        """Get one picture of the preview, JPEG. That of the last correction does not wait for the rest of its shot."""
+        job = find(job_id)
+        job.check_frame(frame)
+        return FileResponse(await queue.results.get(job, FRAME, values, frame=frame), media_type="image/jpeg")
 
     @router.get("/times", response_model=FrameTimes)
     async def times(job_id: str) -> Any:

@@ -12,6 +12,7 @@ import warnings
 import zipfile
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache, partial
 from pathlib import Path
 
 import numpy as np
@@ -34,13 +35,15 @@ from isomer.results.project_writer import create_project
 from isomer.segment.tracking import restore_frames
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
-from isomer.serve.preview import Preview
+from isomer.serve.preview import Preview, render_preview, stack_with_map
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
-PREVIEW, OBJECTS, PROJECT = "preview", "objects", "project"
+PREVIEW, FRAME, OBJECTS, PROJECT = "preview", "frame", "objects", "project"
 """Kinds of results that are not in `isomer.media.OUTPUT_FORMATS`."""
+
+_open_preview = lru_cache(maxsize=1)(Preview)  # mostly the next correction is of the same job
 
 
 @dataclass(frozen=True)
@@ -51,6 +54,7 @@ class ResultRequest:
     options: VideoOptions
     corrections: Sequence[CorrectionData]
     name: str  # name of the video for display
+    frame: int | None = None  # index of the frame, for the kind `FRAME`
 
 
 def write_result(
@@ -68,13 +72,15 @@ def write_result(
         source = open_upload(folder, limits, audio=options.audio, image16=_needs_image16(request.kind))
         frame_bytes = count_pixel_bytes(request.kind) * source.size[0] * source.size[1]
         quota = _FolderQuota(Path(scratch), max_bytes, frame_bytes)
-        preview = Preview(folder / "preview.mp4")
-        with JobResults(folder, source, options.threshold, preview.frames, report) as results:
+        preview = _open_preview(folder / "preview.mp4")
+        with JobResults(folder, source, options.threshold, preview.shots, report) as results:
             writer = _ResultWriter(request, source, results, preview, Path(scratch) / path.name)
             if request.kind in OUTPUT_FORMATS:
                 writer.write_output(quota, report)
+            elif request.kind == PREVIEW:
+                writer.write_preview(report)
             else:
-                {PREVIEW: writer.write_preview, OBJECTS: writer.write_objects, PROJECT: writer.write_project}[
+                {FRAME: writer.write_frame, OBJECTS: writer.write_objects, PROJECT: writer.write_project}[
                     request.kind
                 ]()
         quota.check()  # encoders write their last frames at the end
@@ -130,24 +136,29 @@ class _ResultWriter:
             listed.append(obj.to_dict() | {"thumbnail": f"data:image/jpeg;base64,{image}"})
         self.path.write_text(json.dumps({"objects": listed}), encoding="utf-8")
 
-    def write_preview(self) -> None:
+    def write_preview(self, report: Report) -> None:
         """Write the preview with the corrections, the selected objects and the requested edges."""
         options, original = self.request.options, self.results.maps
         maps, objects = self._correct()
         selected = objects.select(options.keep, options.drop) if objects else None
-
-        def get_map(position: int) -> NDArray[np.uint8]:
-            if objects is None or selected is None:
-                return maps[position]
-            probability = probability_from_uint8(maps[position])
-            return probability_to_uint8(objects.remove_unselected(position, probability, selected))
-
+        get_map = partial(_select, maps, objects, selected)
         changed: Collection[int] = range(len(original))
         if options.edges == VideoOptions.edges:  # those of the stored preview
             if selected is None:
                 changed = maps.edited if isinstance(maps, EditedMaps) else ()
             changed = {position for position in changed if not np.array_equal(original[position], get_map(position))}
-        self.preview.write_changed(self.path, self.source, changed, get_map, options.edges)
+        self.preview.write_changed(self.path, self.source, changed, get_map, options.edges, report)
+
+    def write_frame(self) -> None:
+        """Write one picture of the preview."""
+        options, position = self.request.options, self.request.frame or 0
+        if not self.request.corrections:  # so that the first one need not wait for that
+            self.preview.shots.read(self.results.frame_times, {position})
+        maps, objects = self._correct()
+        selected = objects.select(options.keep, options.drop) if objects else None
+        [frame] = self.preview.frames({position})
+        segmented = render_preview(frame, self.source, _select(maps, objects, selected, position), options.edges)
+        self.path.write_bytes(encode_image(stack_with_map(segmented, self.source), self.path.suffix))
 
     def write_project(self) -> None:
         """Write a zip with the two files of a project."""
@@ -166,8 +177,17 @@ class _ResultWriter:
     def _correct(self) -> tuple[MapSequence, VideoObjects | None]:
         """Return the maps with the corrections of the job, and the objects if the result needs them."""
         if self.request.corrections:
-            return self.results.corrected(self.request.corrections)
+            return self.results.corrected(self.request.corrections, self.request.frame)
         return self.results.maps, self.results.objects() if self.request.options.needs_tracking else None
+
+
+def _select(
+    maps: MapSequence, objects: VideoObjects | None, selected: set[int] | None, position: int
+) -> NDArray[np.uint8]:
+    """Return the map of a frame with the selected objects only."""
+    if objects is None or selected is None:
+        return maps[position]
+    return probability_to_uint8(objects.remove_unselected(position, probability_from_uint8(maps[position]), selected))
 
 
 class _FolderQuota:

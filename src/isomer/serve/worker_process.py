@@ -20,7 +20,7 @@ from multiprocessing.process import BaseProcess
 from typing import TYPE_CHECKING, Any
 
 from isomer.errors import InputError
-from isomer.serve.errors import INTERNAL_ERROR, report_full_disk
+from isomer.serve.errors import INTERNAL_ERROR, OutdatedError, report_full_disk
 
 if TYPE_CHECKING:
     from isomer.serve.jobs import Job
@@ -59,8 +59,11 @@ class WorkerProcess:
         *arguments: object,
         seconds: float,
         report: Report = lambda done, total: None,
+        is_outdated: Callable[[], bool] = lambda: False,
     ) -> Any:
         """Run `task(*arguments, report)` in the process and return its result; `kill` ends the tasks of a job.
+
+        Once `is_outdated`, `report` raises OutdatedError in the task. Unlike `kill`, that keeps the process.
 
         Raises:
             InputError: The task raised it.
@@ -70,6 +73,8 @@ class WorkerProcess:
 
         def forward(done: int, total: int | None) -> None:
             loop.call_soon_threadsafe(report, done, total)
+            if is_outdated() and self._connection:
+                self._connection.send(None)
 
         return await loop.run_in_executor(self._thread, self._run, job, (task, arguments), seconds, forward)
 
@@ -151,11 +156,16 @@ def _run_tasks(connection: Connection, environment: dict[str, str]) -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the server, which then ends this process
 
     def report(done: int, total: int | None) -> None:
+        if connection.poll():
+            raise OutdatedError
         connection.send(("progress", done, total))
 
     with suppress(EOFError, BrokenPipeError):  # the server has ended
         while True:
-            task, arguments = connection.recv()
+            message = connection.recv()
+            if message is None:  # was meant for the task before
+                continue
+            task, arguments = message
             try:
                 with report_full_disk():
                     answer = ("result", task(*arguments, report))

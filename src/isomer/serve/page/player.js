@@ -91,6 +91,7 @@ export function connectPlayer(description) {
   $("find-objects").onclick = findObjects;
   $("redraw").onclick = () => correct({ redraw: true });
   $("undo").onclick = undo;
+  $("picture").onpointerenter = $("picture").onfocus = prepareCorrections;
   connectShortcuts(
     {
       " ": () => playback.toggle(),
@@ -112,7 +113,7 @@ export function connectPlayer(description) {
 // --- The picture --------------------------------------------------------------------------------------------
 
 function showFrame(image, index) {
-  renderer.setFrame(image);
+  renderer.setFrame(current?.still?.index === index ? current.still.image : image);
   $("stage").style.setProperty("--aspect", renderer.width / renderer.height);
   $("scrub").value = index;
   $("position").textContent = `${index + 1} / ${playback.lastFrame + 1}`;
@@ -164,12 +165,31 @@ function choiceParameters({ threshold, edges, dropped }) {
   return [["threshold", threshold], ["edges", edges], ...dropped.map((id) => ["drop", id])];
 }
 
+function previewAddress(opened, path = "") {
+  return `v1/jobs/${opened.job.id}/preview${path}?${new URLSearchParams(choiceParameters(readChoices()))}`;
+}
+
+/** Show the frame of a new correction until the whole preview is there, which takes much longer. */
+async function loadStill(opened, index) {
+  const response = await request(previewAddress(opened, `/${index}`), { signal: opened.signal });
+  opened.still = { index, image: await createImageBitmap(await response.blob()) };
+  if (opened === current && playback.index === index) showFrame(opened.still.image, index);
+}
+
+/** With its first frame the server reads what corrections need, so that the first click is as quick as later ones. */
+function prepareCorrections() {
+  if (!current || current.isPrepared || current.times.length > MAX_LISTED_FRAMES) return;
+  current.isPrepared = true;
+  request(previewAddress(current, `/${playback.index}`), { signal: current.signal }).catch(() => {});
+}
+
 async function loadPreview(opened) {
   const choices = readChoices();
-  const address = `v1/jobs/${opened.job.id}/preview?${new URLSearchParams(choiceParameters(choices))}`;
+  const address = previewAddress(opened);
   // The first one has to come; later ones are choices, which go back if the server does not answer.
-  const preview = opened.choices ? await (await request(address, { signal: opened.signal })).blob() : await read(address, "blob", opened.signal);
+  const preview = opened.choices ? await (await request(`${address}&interruptible=true`, { signal: opened.signal })).blob() : await read(address, "blob", opened.signal);
   opened.signal.throwIfAborted();
+  opened.still = null;
   await playback.open(preview, opened.times);
   opened.choices = choices;
 }
@@ -185,8 +205,17 @@ async function changeChoices() {
   try {
     while (opened.isStale) {
       opened.isStale = false;
-      await loadPreview(opened);
+      const { clicked } = opened;
+      opened.clicked = null;
+      if (clicked) await loadStill(opened, clicked.frame);
+      if (opened.isStale) continue;
+      await loadPreview(opened).catch(async (error) => {
+        await opened.sending; // a correction that interrupted it
+        if (!opened.isStale) throw error;
+      });
     }
+    if (opened === current && opened.hasOtherObjects) findObjects();
+    opened.hasOtherObjects = false;
   } catch (error) {
     if (opened !== current) return;
     const { dropped, ...values } = opened.choices;
@@ -207,7 +236,7 @@ async function changeChoices() {
 async function showRedrawing(opened) {
   while (opened.isLoading) {
     await sleep(POLL_MS, opened.signal);
-    if (!opened.job.corrections.some(({ redraw }) => redraw)) continue;
+    if (!opened.job.corrections.at(-1)?.redraw) continue;
     const files = await (await request(`v1/jobs/${opened.job.id}/results`, { signal: opened.signal })).json();
     const file = files.find(({ frames_total }) => frames_total);
     if (file && opened.isLoading) $("correction-state").textContent = `Redrawing: ${Math.floor((100 * file.frames_done) / file.frames_total)} %`;
@@ -279,8 +308,10 @@ function changeCorrections(path, options, onAnswer = () => {}) {
       opened.job = job;
       onAnswer();
       showNotice("");
-      const isListed = objects.length > 0;
-      changeChoices().then(() => isListed && opened === current && findObjects());
+      const last = job.corrections.at(-1);
+      opened.clicked = last?.frame === playback.index && !last.redraw ? last : null;
+      opened.hasOtherObjects = objects.length > 0;
+      changeChoices();
     } catch (error) {
       if (opened !== current) return;
       onAnswer();

@@ -96,8 +96,8 @@ export class Renderer {
 
   /** Take over a picture of the preview. */
   setFrame(image) {
-    const width = image.displayWidth ?? image.videoWidth;
-    const height = image.displayHeight ?? image.videoHeight;
+    const width = image.displayWidth ?? image.videoWidth ?? image.width;
+    const height = image.displayHeight ?? image.videoHeight ?? image.height;
     if (this.copy.canvas.width !== width || this.copy.canvas.height !== height) {
       Object.assign(this.copy.canvas, { width, height });
       Object.assign(this.canvas, { width, height: height / 2 });

@@ -12,12 +12,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from isomer.errors import ArgumentError
-from isomer.segment.prefetch import prefetch
+from isomer.prefetch import prefetch
 
 UNCLOSED = """
 import time
 from isomer.errors import ArgumentError
-from isomer.segment.prefetch import prefetch
+from isomer.prefetch import prefetch
 
 def numbers():
     try:

@@ -1,0 +1,38 @@
+"""What `ShotReader` keeps between corrections saves work and changes nothing."""
+
+from functools import partial
+
+import numpy as np
+
+from isomer.media import Frame
+from isomer.objects import shot_frames
+from isomer.objects.shot_frames import ShotReader
+from isomer.objects.tracked_object import FrameTime
+
+CUT = 15
+NOISE = np.random.default_rng(0).integers(0, 90, (32, 48, 3), np.uint8)
+FRAMES = [Frame(2 * n, np.roll(NOISE, n, 1) + 150 * (n >= CUT), n / 24, str(n)) for n in range(40)]
+TIMES = [FrameTime(frame.index, frame.time) for frame in FRAMES]
+
+
+def test_shots_do_not_depend_on_earlier_corrections(monkeypatch):
+    monkeypatch.setattr(shot_frames, "find_affected_frames", partial(shot_frames.find_affected_frames, reach=5))
+    reader = ShotReader(lambda positions: [FRAMES[n] for n in positions])
+    for corrected, keys in [
+        ({9}, [[4, 6, 9, 12, 14]]),
+        ({9, 20}, [[4, 6, 9, 12, 14], [15, 18, 20, 24, 25]]),
+        ({11, 37}, [[6, 11, 12, 14], [32, 36, 37, 39]]),
+        ({22, 33}, [[17, 18, 22, 24, 30, 33, 36, 38]]),
+    ]:
+        shots = reader.read(TIMES, corrected)
+        assert [[scene.position for scene in shot.scenes if scene.image is not None] for shot in shots] == keys
+        for shot, fresh in zip(shots, ShotReader(lambda _: FRAMES).read(TIMES, corrected), strict=True):
+            np.testing.assert_equal(shot.keys, fresh.keys)
+
+
+def test_a_further_correction_reads_only_its_frame():
+    asked = []
+    reader = ShotReader(lambda positions: asked.append(positions) or FRAMES)
+    for corrected in {3}, {3, 8}, {3}:
+        reader.read(TIMES, corrected)
+    assert asked == [list(range(40)), [8]]
