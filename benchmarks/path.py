@@ -126,7 +126,8 @@ def _count(video: Path, key_interval: int) -> tuple[int, int]:
     from isomer.media import open_frames
 
     is_key = [
-        bool(frame.flows) for frame in select_key_frames(open_frames(video), DISFlow(), key_interval=key_interval)
+        bool(frame.flows)
+        for frame in select_key_frames(open_frames(video), DISFlow(), key_interval=key_interval, is_sparse=True)
     ]
     return len(is_key), sum(is_key)
 

@@ -31,7 +31,7 @@ from path import CommandRun, measure_command, render_video, segment
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.files import atomic_path
 from isomer.media import open_frames
-from isomer.model.weights import find_checkpoint
+from isomer.model.weights import BUNDLED_WEIGHTS, find_checkpoint
 from isomer.options import QUALITY_PRESETS
 
 _SPEED = ("frames/s", "x transcode", "x its processor time", "peak MB")
@@ -58,8 +58,8 @@ class ResultFile:
 def _describe(quality: str) -> str:
     """Return the options of a preset and a hash of its weights."""
     values = vars(QUALITY_PRESETS[quality])
-    weights = find_checkpoint(values["model"])
-    digest = hashlib.sha256(weights.read_bytes()).hexdigest()[:8] if weights else ""
+    files = filter(None, [find_checkpoint(values["model"]), BUNDLED_WEIGHTS / "detail.onnx"])
+    digest = hashlib.sha256(b"".join(file.read_bytes() for file in files)).hexdigest()[:8]
     return ", ".join([*(f"{name.replace('_', ' ')} {value}" for name, value in values.items()), f"weights {digest}"])
 
 

@@ -87,3 +87,11 @@ def test_corrections_of_earlier_projects_and_jobs_keep_their_effect():
     saved_again = json.loads(Job.from_dict(record).to_json())
     assert Correction.from_dict(Job.from_dict(saved_again).corrections[0]) == earlier
     assert iou(correct(earlier)[1].labels[22] == 2, TRUTH[22] == 2) < 0.5
+
+
+@pytest.mark.parametrize("object_id", [None, 3])
+def test_an_object_that_is_removed_and_added_again_stays_in_the_other_frames(object_id):
+    nothing = Correction(5, mask=dict(encode_rle(np.zeros_like(TRUTH[5]))))
+    maps, objects = correct(nothing, Correction(5, add=((250 / 320, 60 / 180),), object_id=object_id))
+    assert objects.labels[5][60, 250] == (object_id or 1)
+    assert min(iou(maps[index] > 127, TRUTH[index] == 1) for index in (0, 20, 39)) > 0.8

@@ -167,8 +167,7 @@ def test_the_command_line_goes_on_from_the_project(
         name: gray(data) for name, data in as_files(segment_video(path, tmp_path / "m", formats=["masks"])).items()
     }
     here = masks(client, job, threshold=0.4)
-    # The command line reads the video itself, not the preview, so a key frame may decide otherwise about a region.
-    assert sum((found[f"{index:05d}.png"] != here[index]).mean() >= 0.02 for index in range(LENGTH)) <= 6
+    np.testing.assert_array_equal([mask for _, mask in sorted(found.items())], here)
     assert found[f"{FRAME:05d}.png"][32, 72] == 0
 
 

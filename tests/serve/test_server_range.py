@@ -65,11 +65,12 @@ def test_a_part_of_the_frame_is_that_of_the_command(start: Start, tmp_path: Path
     assert jobs[0]["state"] == "done", jobs[0]["error"]
     assert jobs[1]["error"] == "crop=100,0,96,64: must be inside the frame, which has 192x128 pixels"
     masks = unzipped(client.get(f"/v1/jobs/{jobs[0]['id']}/results/masks").content)
-    expected = as_files(segment_video(clip, tmp_path / "masks", formats=["masks"], size=64, crop="8,0,96,64"))
+    options = {"formats": ["masks"], "size": 64, "crop": "8,0,96,64", "keep": ["all"]}  # a job keeps bystanders
+    expected = as_files(segment_video(clip, tmp_path / "masks", **options))
     assert masks.keys() == expected.keys()
     for name, data in expected.items():  # the server stores maps of 8 bits, which may move a pixel over the threshold
         assert gray(data).any()
-        assert np.mean(gray(masks[name]) != gray(data)) < 0.01
+        assert np.mean(gray(masks[name]) != gray(data)) < 0.001
 
 
 @pytest.mark.parametrize(

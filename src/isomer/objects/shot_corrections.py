@@ -81,7 +81,7 @@ class ShotCorrector:
         self._maps, self._labels = EditedMaps(maps), EditedMaps(labels)
         self._changes, self._memory = ChangeModel(), LabelMemory()
         self._corrected: dict[int, FrameMasks] = {}
-        self._original_ids: set[int] = set()  # IDs that the corrected frames had before
+        self._is_removed: dict[int, dict[int, bool]] = {}  # by position of a corrected frame and by ID
         self._main_objects: list[NDArray[np.float32]] = []  # mean features of the largest region of each key frame
         for position, keys in self._keys.items():
             original = self._read_masks(position)
@@ -101,9 +101,9 @@ class ShotCorrector:
         if correction.box is not None or correction.mask is not None:
             masks = self._apply_area(features, masks, correction, new_id)
         if correction.add or correction.remove:
-            masks = self._apply_points(features, masks, correction, new_id)
+            masks = self._apply_points(features, masks, original.labels, correction, new_id)
         self._corrected[position] = masks
-        self._original_ids.update(object_ids(original.labels))
+        self._is_removed[position] = _judge_objects(original.labels, masks.labels)
         self._changes.add(position, features.keys, original.probability, masks.probability)
         self._memory.add(position, features.keys, masks.labels, original.labels)
         return object_ids(masks.labels)
@@ -182,12 +182,9 @@ class ShotCorrector:
         return remove_whole_regions(change, original.probability, original.labels, self._threshold, is_other)
 
     def _find_removed(self) -> list[int]:
-        """Return the IDs of the objects that corrections have removed from all corrected frames.
-
-        There are none if no object is left at all: the main one may be hidden there, and another have its ID.
-        """
-        ids = set[int]().union(*(object_ids(masks.labels) for masks in self._corrected.values()))
-        return sorted(self._original_ids - ids) if ids else []
+        """Return the IDs of the objects that corrections have removed from all corrected frames."""
+        frames = self._is_removed.values()
+        return [n for n in set[int]().union(*frames) if all(is_removed.get(n, True) for is_removed in frames)]
 
     def _apply_area(
         self, features: FrameFeatures, masks: FrameMasks, correction: Correction, new_id: int
@@ -212,7 +209,7 @@ class ShotCorrector:
         return self._replace_object(masks, is_object, area, object_id)
 
     def _apply_points(
-        self, features: FrameFeatures, masks: FrameMasks, correction: Correction, new_id: int
+        self, features: FrameFeatures, masks: FrameMasks, original: LabelMap, correction: Correction, new_id: int
     ) -> FrameMasks:
         """Apply points: to one object if the correction has its ID, else to all of the mask."""
         key = correction.frame, correction.object_id
@@ -241,13 +238,14 @@ class ShotCorrector:
         for cell in find_cells(correction.add, features.shape):
             region = regions == regions[cell]
             if regions[cell] and not labels[region].any():
-                labels[region] = new_id
+                earlier = original[region]  # a correction of another frame may have removed it
+                labels[region] = most_frequent_id(earlier) if np.mean(earlier > 0) > 0.5 else new_id
         return FrameMasks(probability, _fill_labels(labels, mask))
 
     def _is_other_object(self, keys: NDArray[np.float32], region: NDArray[np.bool_]) -> bool:
         """Whether a region of a frame does not resemble the largest regions of most key frames."""
         features = _mean_features(keys, region)
-        return float(np.median([main @ features for main in self._main_objects])) < _MIN_SIMILARITY
+        return float(np.median([main @ features for main in self._main_objects] or [1])) < _MIN_SIMILARITY
 
     def _replace_object(
         self, masks: FrameMasks, is_editable: NDArray[np.bool_], probability: Probability, object_id: int
@@ -277,6 +275,15 @@ class ShotCorrector:
         probability = remove_remainders(probability, original, ids, self._threshold, is_corrected=is_corrected)
         mask = resize_map(probability, *labels.shape) >= self._threshold
         return probability_to_uint8(probability), _merge_labels(labels, nearest.labels, nearest.is_relabeled, mask)
+
+
+def _judge_objects(before: LabelMap, after: LabelMap) -> dict[int, bool]:
+    """Return whether the corrections of a frame have removed each ID; an object that only has another one stays.
+
+    A frame in which nothing is left does not tell: the main object may be hidden there, and another have its ID.
+    """
+    is_removed = {n: bool(np.mean(after[before == n] > 0) < 0.5) for n in object_ids(before) if after.any()}
+    return is_removed | dict.fromkeys(object_ids(after), False)
 
 
 def _interpolate(

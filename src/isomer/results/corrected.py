@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import io
 import json
 import zipfile
 from collections.abc import Callable, Sequence
@@ -29,15 +30,18 @@ class CorrectionCache:
     objects: VideoObjects
     threshold: float
     report: Callable[[int, int], object]
+    project: zipfile.ZipFile | None = None  # may have a result, see `include_in_project`
 
     def apply(self, corrections: Sequence[Correction], *, store: bool = False) -> tuple[EditedMaps, VideoObjects]:
         """Return the maps and the objects after corrections; `store` keeps the result of quick ones too."""
         if not corrections:
             return EditedMaps(self.maps), self.objects
-        text = json.dumps([correction.to_dict() for correction in corrections], sort_keys=True)
-        path = Path(f"{self.prefix}-{hashlib.sha256(text.encode()).hexdigest()[:16]}.zip")
+        path = Path(f"{self.prefix}-{_digest(corrections)}.zip")
         with suppress(OSError, zipfile.BadZipFile, InputError, KeyError, ValueError):  # missing or damaged
-            return self._read(path)
+            name = _entry_name(corrections, self.threshold)
+            return self._read(
+                io.BytesIO(self.project.read(name)) if self.project and name in self.project.namelist() else path
+            )
         done = max((count for count, correction in enumerate(corrections[:-1], 1) if correction.redraw), default=0)
         maps, objects = self.apply(corrections[:done])
         maps, objects = apply_corrections(
@@ -45,9 +49,7 @@ class CorrectionCache:
         )
         if (store or corrections[-1].redraw) and maps.edited:
             with suppress(OSError, InputError), create_archive(path) as archive:  # the folder may be read-only
-                store_maps(archive, "maps", maps.edited.items())
-                store_maps(archive, "objects", EditedMaps(objects.labels).edited.items())
-                store_objects(archive, objects.objects)
+                _store(archive, maps, objects)
         return maps, objects
 
     def apply_to_frame(self, corrections: Sequence[Correction], index: int) -> tuple[EditedMaps, VideoObjects]:
@@ -67,8 +69,34 @@ class CorrectionCache:
                 return maps, VideoObjects(list(corrector.objects.values()), times, labels)
         return self.apply(corrections, store=True)
 
-    def _read(self, path: Path) -> tuple[EditedMaps, VideoObjects]:
+    def _read(self, path: Path | io.BytesIO) -> tuple[EditedMaps, VideoObjects]:
         maps, labels = EditedMaps(self.maps), EditedMaps(self.objects.labels)
         with zipfile.ZipFile(path) as archive:
             maps.edited, labels.edited = read_stored_maps(archive, "maps"), read_stored_maps(archive, "objects")
             return maps, VideoObjects(read_objects(archive), self.objects.frame_times, labels)
+
+
+def include_in_project(
+    path: Path, corrections: Sequence[Correction], threshold: float, maps: EditedMaps, objects: VideoObjects
+) -> None:
+    """Add the result of corrections to the zip of a project: from frames of another size it would differ."""
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        _store(archive, maps, objects)
+    with zipfile.ZipFile(path, "a") as project:
+        project.writestr(_entry_name(corrections, threshold), content.getvalue())
+
+
+def _store(archive: zipfile.ZipFile, maps: EditedMaps, objects: VideoObjects) -> None:
+    store_maps(archive, "maps", maps.edited.items())
+    store_maps(archive, "objects", EditedMaps(objects.labels).edited.items())
+    store_objects(archive, objects.objects)
+
+
+def _entry_name(corrections: Sequence[Correction], threshold: float) -> str:
+    return f"corrected-{threshold}-{_digest(corrections)}.zip"
+
+
+def _digest(corrections: Sequence[Correction]) -> str:
+    text = json.dumps([correction.to_dict() for correction in corrections], sort_keys=True)
+    return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -51,7 +51,7 @@ class ProjectReader:
     def __enter__(self) -> ProjectReader:
         path = default_project_path(self._path)
         try:
-            archive = self._resources.enter_context(zipfile.ZipFile(path))
+            self._archive = archive = self._resources.enter_context(zipfile.ZipFile(path))
         except (OSError, zipfile.BadZipFile) as error:
             raise InputError(f"{path}: cannot be read ({reason(error)}); create the project again") from error
         frame_times = self.project.frame_times
@@ -74,7 +74,7 @@ class ProjectReader:
         reader = ShotReader(lambda _: self.frames())
         is_slow = any(correction.redraw for correction in project.corrections)
         with Progress(None, "key frame", shown=progress and is_slow) as bar:
-            cache = CorrectionCache(prefix, reader, self._maps, self._objects, threshold, bar.report)
+            cache = CorrectionCache(prefix, reader, self._maps, self._objects, threshold, bar.report, self._archive)
             maps, self.objects = cache.apply(project.corrections)
         return maps
 

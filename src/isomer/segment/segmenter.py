@@ -175,7 +175,8 @@ class Segmenter:
         with Stages(0 if is_large else self._ahead) as stages:
             frames, parking = chain_frames([first], frames), None
             del first
-            if is_large and len(passes) == 1:  # SAM 2 reads close-ups of the frames that wait
+            # SAM 2 and the estimators of users read the frames that wait at full size.
+            if is_large and len(passes) == 1 and isinstance(self._preset.flow, str):
                 parking = stages.enter_context(closing(FrameParking(self._preset.size)))
                 frames = map(parking.park, frames)
             frames = stages.prefetch(frames, min(self._ahead, 1) if is_large else self._ahead)

@@ -29,6 +29,7 @@ from isomer.objects.corrections import Correction, EditedMaps
 from isomer.objects.tracked_object import MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
+from isomer.results.corrected import include_in_project
 from isomer.results.job import CorrectionData, JobResults
 from isomer.results.project import SUFFIX, add_corrections, default_project_path
 from isomer.results.project_writer import create_project
@@ -171,7 +172,10 @@ class _ResultWriter:
         with FileTransaction() as stage:
             objects, maps = self.results.objects(), self.results.maps
             create_project(project, stage, self.source, request.name, request.options, objects, maps)
-        add_corrections(project, [Correction.from_dict(dict(correction)) for correction in request.corrections])
+        if corrections := [Correction.from_dict(dict(correction)) for correction in request.corrections]:
+            add_corrections(project, corrections)
+            corrected = self.results.corrected(request.corrections)
+            include_in_project(default_project_path(project), corrections, request.options.threshold, *corrected)
         _move_to_zip([project, default_project_path(project)], self.path)
 
     def _correct(self) -> tuple[MapSequence, VideoObjects | None]:
