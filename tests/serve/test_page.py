@@ -95,6 +95,25 @@ def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
         assert not [error for error in errors(browser) if "ERR_CONNECTION" not in error]
 
 
+def test_the_clicked_frame_changes_before_the_preview_is_there(browser: Any, tmp_path: Path) -> None:
+    with Server(tmp_path / "jobs") as server:
+        open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
+        go_to_frame(browser, 15)
+        choose_view(browser, "mask")
+        until_pixel(browser, ORANGE, WHITE)
+        browser.execute_script("""
+            const send = fetch, held = new Promise((resolve) => (window.answer = resolve));
+            window.fetch = (path, ...rest) => path.includes("/preview?") ? (fetch = send) && held : send(path, ...rest);
+        """)
+        click_picture(browser, *ORANGE)
+        until_pixel(browser, ORANGE, BLACK)
+        assert browser.find_element("id", "correction-state").text == "Updating…"
+        browser.execute_script("answer(new Response(null, { status: 204 }))")  # interrupted, so the page asks again
+        until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
+        go_to_frame(browser, 14)
+        until_pixel(browser, ORANGE, BLACK)
+
+
 def test_a_shot_is_redrawn_with_progress(browser: Any, tmp_path: Path) -> None:
     state = "document.getElementById('correction-state').textContent"
     with Server(tmp_path / "jobs") as server:

@@ -129,7 +129,7 @@ def test_undo_interrupts_a_redrawing(client, job):
         while not (client.get(f"{address}/results").json() or preview.done()):
             time.sleep(0.01)
         client.delete(f"{address}/corrections/last")
-    assert preview.result().json() == {"detail": "the corrections have changed; request it again"}
+    assert preview.result().status_code == 204
     assert masks(client, job)[FRAME][32, 72] == 255
 
 

@@ -25,9 +25,6 @@ class StorageFullError(InputError):
 class OutdatedError(InputError):
     """A result was not finished, because the corrections of its job have changed."""
 
-    def __init__(self, reason: str = "the corrections have changed; request it again") -> None:
-        super().__init__(reason)
-
 
 @contextmanager
 def report_full_disk() -> Iterator[None]:

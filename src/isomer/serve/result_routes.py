@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from enum import Enum
 from typing import Any
 
 from fastapi import APIRouter, Depends, status
-from fastapi.responses import FileResponse
+from fastapi.responses import FileResponse, Response
 from pydantic import BaseModel
 
 from isomer.media import OUTPUT_FORMATS
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments
 from isomer.serve.answers import Route, describe_errors
+from isomer.serve.errors import OutdatedError
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import find_finished_job
 from isomer.serve.jobs import Job
@@ -74,14 +76,18 @@ def create_result_router(queue: JobQueue) -> APIRouter:
     def find(job_id: str) -> Job:
         return find_finished_job(queue, job_id)
 
-    @router.get("/preview", response_class=FileResponse)
+    @router.get("/preview", response_class=FileResponse, responses={204: {"description": "it was interrupted"}})
     async def preview(job_id: str, interruptible: bool = False, values: dict[str, Any] = preview_options) -> Any:
         """Get the video of the page: each frame above its probability map, H.264.
 
-        If it is `interruptible` and the corrections change while it is written, the answer is 422.
+        If it is `interruptible` and the corrections change while it is written, the answer is 204.
         """
-        path = await queue.results.get(find(job_id), PREVIEW, values, interruptible=interruptible)
-        return FileResponse(path, media_type="video/mp4")
+        while True:  # the request of another client may have begun an interruptible one
+            with suppress(OutdatedError):
+                path = await queue.results.get(find(job_id), PREVIEW, values, interruptible=interruptible)
+                return FileResponse(path, media_type="video/mp4")
+            if interruptible:
+                return Response(status_code=status.HTTP_204_NO_CONTENT)
 
     @router.get("/preview/{frame}", response_class=FileResponse)
     async def preview_frame(job_id: str, frame: int, values: dict[str, Any] = preview_options) -> Any:

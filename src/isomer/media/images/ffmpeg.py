@@ -48,7 +48,7 @@ def _to_array(picture: VideoFrame) -> NDArray[Any]:
     components = picture.format.components
     has_alpha = any(component.is_alpha for component in components)
     if "f32" in picture.format.name or "f16" in picture.format.name:  # linear light, premultiplied
-        pixels = picture.reformat(format="gbrapf32le" if has_alpha else "gbrpf32le").to_ndarray()
+        pixels = picture.reformat(format="gbrapf32le" if has_alpha else "gbrpf32le", threads=1).to_ndarray()
         light = np.array(pixels, np.float32)
         if has_alpha:
             light[..., :3] /= np.maximum(light[..., 3:], 1e-6)
@@ -58,7 +58,7 @@ def _to_array(picture: VideoFrame) -> NDArray[Any]:
     else:
         depth = max(component.bits for component in components)
         formats = ("rgba", "rgb24") if depth <= 8 else ("rgba64le", "rgb48le")
-        image = picture.reformat(format=formats[0 if has_alpha else 1]).to_ndarray()
+        image = picture.reformat(format=formats[0 if has_alpha else 1], threads=1).to_ndarray()
     return np.ascontiguousarray(image[..., (2, 1, 0, 3)[: image.shape[2]]])
 
 

@@ -40,6 +40,7 @@ let current = null; // the job that is open, and what belongs to it alone
 export async function openPlayer(job, signal) {
   const { times } = await read(`v1/jobs/${job.id}/times`, "json", signal);
   current = { job, times, signal, pending: [], sending: Promise.resolve(), choices: null, isStale: false, isLoading: false };
+  Object.assign(current, { clicked: null, still: null, isPrepared: false, hasOtherObjects: false });
   const { view = "overlay", dropped = [], ...values } = findVideo(job.id)?.settings ?? {};
   settings.restoreSettings(values);
   document.querySelector(`[name=view][value=${view}]`).checked = true;
@@ -189,6 +190,11 @@ async function loadPreview(opened) {
   // The first one has to come; later ones are choices, which go back if the server does not answer.
   const preview = opened.choices ? await (await request(`${address}&interruptible=true`, { signal: opened.signal })).blob() : await read(address, "blob", opened.signal);
   opened.signal.throwIfAborted();
+  if (!preview.size) {
+    await opened.sending; // the correction that interrupted it
+    opened.isStale = true;
+    return;
+  }
   opened.still = null;
   await playback.open(preview, opened.times);
   opened.choices = choices;
@@ -208,11 +214,7 @@ async function changeChoices() {
       const { clicked } = opened;
       opened.clicked = null;
       if (clicked) await loadStill(opened, clicked.frame);
-      if (opened.isStale) continue;
-      await loadPreview(opened).catch(async (error) => {
-        await opened.sending; // a correction that interrupted it
-        if (!opened.isStale) throw error;
-      });
+      if (!opened.isStale) await loadPreview(opened);
     }
     if (opened === current && opened.hasOtherObjects) findObjects();
     opened.hasOtherObjects = false;
