@@ -23,7 +23,11 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
-_EARLIER_BEST: list[dict[str, object]] = [{"key_interval": 2}, {"views": 2, "passes": 2, "precision": "float"}]
+_EARLIER_BEST: list[dict[str, object]] = [
+    {"key_interval": 3},
+    {"key_interval": 2},
+    {"views": 2, "passes": 2, "precision": "float"},
+]
 """The same for the quality `best`; the values of one entry changed together."""
 
 

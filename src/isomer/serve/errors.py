@@ -22,7 +22,7 @@ class StorageFullError(InputError):
         super().__init__(reason)
 
 
-class OutdatedError(InputError):
+class OutdatedError(RuntimeError):
     """A result was not finished, because the corrections of its job have changed."""
 
 

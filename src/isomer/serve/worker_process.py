@@ -169,7 +169,7 @@ def _run_tasks(connection: Connection, environment: dict[str, str]) -> None:
             try:
                 with report_full_disk():
                     answer = ("result", task(*arguments, report))
-            except InputError as error:
+            except (InputError, OutdatedError) as error:
                 answer = ("refused", error)
             except BrokenPipeError:
                 raise
