@@ -192,7 +192,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="17" name="Constant_313789" type="Const" version="opset1">
+		<layer id="17" name="Constant_313787" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -203,7 +203,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="18" name="Convert_313790" type="Convert" version="opset1">
+		<layer id="18" name="Convert_313788" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -222,7 +222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="19" name="Constant_313791" type="Const" version="opset1">
+		<layer id="19" name="Constant_313789" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -446,7 +446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="31" name="Constant_313793" type="Const" version="opset1">
+		<layer id="31" name="Constant_313791" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -458,7 +458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="32" name="Convert_313794" type="Convert" version="opset1">
+		<layer id="32" name="Convert_313792" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -479,7 +479,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="33" name="Constant_313795" type="Const" version="opset1">
+		<layer id="33" name="Constant_313793" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -668,7 +668,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="45" name="Constant_313797" type="Const" version="opset1">
+		<layer id="45" name="Constant_313795" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -679,7 +679,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="46" name="Convert_313798" type="Convert" version="opset1">
+		<layer id="46" name="Convert_313796" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -698,7 +698,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="47" name="Constant_313799" type="Const" version="opset1">
+		<layer id="47" name="Constant_313797" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -842,7 +842,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="57" name="Constant_313801" type="Const" version="opset1">
+		<layer id="57" name="Constant_313799" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -853,7 +853,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="58" name="Convert_313802" type="Convert" version="opset1">
+		<layer id="58" name="Convert_313800" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -872,7 +872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="59" name="Constant_313803" type="Const" version="opset1">
+		<layer id="59" name="Constant_313801" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1016,7 +1016,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="69" name="Constant_313805" type="Const" version="opset1">
+		<layer id="69" name="Constant_313803" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
@@ -1027,7 +1027,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="70" name="Convert_313806" type="Convert" version="opset1">
+		<layer id="70" name="Convert_313804" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1046,7 +1046,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="71" name="Constant_313807" type="Const" version="opset1">
+		<layer id="71" name="Constant_313805" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1270,7 +1270,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="83" name="Constant_313809" type="Const" version="opset1">
+		<layer id="83" name="Constant_313807" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
@@ -1282,7 +1282,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="84" name="Convert_313810" type="Convert" version="opset1">
+		<layer id="84" name="Convert_313808" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1303,7 +1303,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="85" name="Constant_313811" type="Const" version="opset1">
+		<layer id="85" name="Constant_313809" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1492,7 +1492,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="97" name="Constant_313813" type="Const" version="opset1">
+		<layer id="97" name="Constant_313811" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
@@ -1503,7 +1503,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="98" name="Convert_313814" type="Convert" version="opset1">
+		<layer id="98" name="Convert_313812" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1522,7 +1522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="99" name="Constant_313815" type="Const" version="opset1">
+		<layer id="99" name="Constant_313813" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1666,7 +1666,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="109" name="Constant_313817" type="Const" version="opset1">
+		<layer id="109" name="Constant_313815" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -1677,7 +1677,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="110" name="Convert_313818" type="Convert" version="opset1">
+		<layer id="110" name="Convert_313816" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1696,7 +1696,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Constant_313819" type="Const" version="opset1">
+		<layer id="111" name="Constant_313817" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1920,7 +1920,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="123" name="Constant_313821" type="Const" version="opset1">
+		<layer id="123" name="Constant_313819" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
@@ -1932,7 +1932,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="124" name="Convert_313822" type="Convert" version="opset1">
+		<layer id="124" name="Convert_313820" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1953,7 +1953,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_313823" type="Const" version="opset1">
+		<layer id="125" name="Constant_313821" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2142,7 +2142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="137" name="Constant_313825" type="Const" version="opset1">
+		<layer id="137" name="Constant_313823" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -2153,7 +2153,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="138" name="Convert_313826" type="Convert" version="opset1">
+		<layer id="138" name="Convert_313824" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2172,7 +2172,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="139" name="Constant_313827" type="Const" version="opset1">
+		<layer id="139" name="Constant_313825" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2388,7 +2388,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="155" name="Constant_313829" type="Const" version="opset1">
+		<layer id="155" name="Constant_313827" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -2399,7 +2399,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="156" name="Convert_313830" type="Convert" version="opset1">
+		<layer id="156" name="Convert_313828" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2418,7 +2418,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="157" name="Constant_313831" type="Const" version="opset1">
+		<layer id="157" name="Constant_313829" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2824,7 +2824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="188" name="Constant_313833" type="Const" version="opset1">
+		<layer id="188" name="Constant_313831" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="15800" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -2835,7 +2835,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="189" name="Convert_313834" type="Convert" version="opset1">
+		<layer id="189" name="Convert_313832" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2854,7 +2854,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="190" name="Constant_313835" type="Const" version="opset1">
+		<layer id="190" name="Constant_313833" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="16184" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3185,7 +3185,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="215" name="Constant_313837" type="Const" version="opset1">
+		<layer id="215" name="Constant_313835" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 4, 4, 4" offset="16396" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -3196,7 +3196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="216" name="Convert_313838" type="Convert" version="opset1">
+		<layer id="216" name="Convert_313836" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3215,7 +3215,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="217" name="Constant_313839" type="Const" version="opset1">
+		<layer id="217" name="Constant_313837" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="17420" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3359,7 +3359,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="227" name="Constant_313841" type="Const" version="opset1">
+		<layer id="227" name="Constant_313839" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 24, 1, 1" offset="17556" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3370,7 +3370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="228" name="Convert_313842" type="Convert" version="opset1">
+		<layer id="228" name="Convert_313840" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3389,7 +3389,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="229" name="Constant_313843" type="Const" version="opset1">
+		<layer id="229" name="Constant_313841" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="17940" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3674,7 +3674,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="249" name="Constant_313845" type="Const" version="opset1">
+		<layer id="249" name="Constant_313843" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 3, 3" offset="18080" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -3685,7 +3685,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="250" name="Convert_313846" type="Convert" version="opset1">
+		<layer id="250" name="Convert_313844" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3704,7 +3704,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="251" name="Constant_313847" type="Const" version="opset1">
+		<layer id="251" name="Constant_313845" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="22688" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3866,7 +3866,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="262" name="Constant_313849" type="Const" version="opset1">
+		<layer id="262" name="Constant_313847" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="22820" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3877,7 +3877,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="263" name="Convert_313850" type="Convert" version="opset1">
+		<layer id="263" name="Convert_313848" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3896,7 +3896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="264" name="Constant_313851" type="Const" version="opset1">
+		<layer id="264" name="Constant_313849" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="23204" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4076,7 +4076,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="278" name="Constant_313853" type="Const" version="opset1">
+		<layer id="278" name="Constant_313851" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 24, 1, 1" offset="23316" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -4087,7 +4087,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="279" name="Convert_313854" type="Convert" version="opset1">
+		<layer id="279" name="Convert_313852" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4106,7 +4106,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="280" name="Constant_313855" type="Const" version="opset1">
+		<layer id="280" name="Constant_313853" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="24852" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4330,7 +4330,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="292" name="Constant_313857" type="Const" version="opset1">
+		<layer id="292" name="Constant_313855" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="25876" size="1600" />
 			<output>
 				<port id="0" precision="I8">
@@ -4342,7 +4342,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="293" name="Convert_313858" type="Convert" version="opset1">
+		<layer id="293" name="Convert_313856" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4363,7 +4363,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="294" name="Constant_313859" type="Const" version="opset1">
+		<layer id="294" name="Constant_313857" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="27476" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4552,7 +4552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="306" name="Constant_313861" type="Const" version="opset1">
+		<layer id="306" name="Constant_313859" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 64, 1, 1" offset="27988" size="2560" />
 			<output>
 				<port id="0" precision="I8">
@@ -4563,7 +4563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="307" name="Convert_313862" type="Convert" version="opset1">
+		<layer id="307" name="Convert_313860" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4582,7 +4582,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="308" name="Constant_313863" type="Const" version="opset1">
+		<layer id="308" name="Constant_313861" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="30548" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4726,7 +4726,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="318" name="Constant_313865" type="Const" version="opset1">
+		<layer id="318" name="Constant_313863" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 4, 4" offset="30876" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -4737,7 +4737,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Convert_313866" type="Convert" version="opset1">
+		<layer id="319" name="Convert_313864" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4756,7 +4756,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Constant_313867" type="Const" version="opset1">
+		<layer id="320" name="Constant_313865" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="41116" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4936,7 +4936,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="334" name="Constant_313869" type="Const" version="opset1">
+		<layer id="334" name="Constant_313867" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 16, 3, 3" offset="41292" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -4947,7 +4947,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="335" name="Convert_313870" type="Convert" version="opset1">
+		<layer id="335" name="Convert_313868" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4966,7 +4966,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="336" name="Constant_313871" type="Const" version="opset1">
+		<layer id="336" name="Constant_313869" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="45900" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5128,7 +5128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_313873" type="Const" version="opset1">
+		<layer id="347" name="Constant_313871" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 32, 1, 1" offset="46160" size="1280" />
 			<output>
 				<port id="0" precision="I8">
@@ -5139,7 +5139,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="Convert_313874" type="Convert" version="opset1">
+		<layer id="348" name="Convert_313872" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5158,7 +5158,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="Constant_313875" type="Const" version="opset1">
+		<layer id="349" name="Constant_313873" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="47440" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5338,7 +5338,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="363" name="Constant_313877" type="Const" version="opset1">
+		<layer id="363" name="Constant_313875" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 40, 1, 1" offset="47616" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -5349,7 +5349,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="364" name="Convert_313878" type="Convert" version="opset1">
+		<layer id="364" name="Convert_313876" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5368,7 +5368,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="365" name="Constant_313879" type="Const" version="opset1">
+		<layer id="365" name="Constant_313877" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1" offset="53696" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5592,7 +5592,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="377" name="Constant_313881" type="Const" version="opset1">
+		<layer id="377" name="Constant_313879" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="56128" size="3800" />
 			<output>
 				<port id="0" precision="I8">
@@ -5604,7 +5604,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="378" name="Convert_313882" type="Convert" version="opset1">
+		<layer id="378" name="Convert_313880" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5625,7 +5625,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="379" name="Constant_313883" type="Const" version="opset1">
+		<layer id="379" name="Constant_313881" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="59928" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5814,7 +5814,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="391" name="Constant_313885" type="Const" version="opset1">
+		<layer id="391" name="Constant_313883" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 152, 1, 1" offset="61144" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -5825,7 +5825,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="392" name="Convert_313886" type="Convert" version="opset1">
+		<layer id="392" name="Convert_313884" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5844,7 +5844,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="393" name="Constant_313887" type="Const" version="opset1">
+		<layer id="393" name="Constant_313885" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="67224" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6060,7 +6060,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="409" name="Constant_313889" type="Const" version="opset1">
+		<layer id="409" name="Constant_313887" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 40, 1, 1" offset="67560" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -6071,7 +6071,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="410" name="Convert_313890" type="Convert" version="opset1">
+		<layer id="410" name="Convert_313888" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6090,7 +6090,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="411" name="Constant_313891" type="Const" version="opset1">
+		<layer id="411" name="Constant_313889" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="69480" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6300,7 +6300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="427" name="Constant_313893" type="Const" version="opset1">
+		<layer id="427" name="Constant_313891" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 16, 1, 1" offset="69876" size="768" />
 			<output>
 				<port id="0" precision="I8">
@@ -6311,7 +6311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="428" name="Convert_313894" type="Convert" version="opset1">
+		<layer id="428" name="Convert_313892" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6330,7 +6330,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="429" name="Constant_313895" type="Const" version="opset1">
+		<layer id="429" name="Constant_313893" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="70644" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6546,7 +6546,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Constant_313897" type="Const" version="opset1">
+		<layer id="445" name="Constant_313895" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 1, 1" offset="71044" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -6557,7 +6557,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="Convert_313898" type="Convert" version="opset1">
+		<layer id="446" name="Convert_313896" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6576,7 +6576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="447" name="Constant_313899" type="Const" version="opset1">
+		<layer id="447" name="Constant_313897" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="72580" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6756,7 +6756,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="461" name="Constant_313901" type="Const" version="opset1">
+		<layer id="461" name="Constant_313899" type="Const" version="opset1">
 			<data element_type="i8" shape="120, 40, 1, 1" offset="72788" size="4800" />
 			<output>
 				<port id="0" precision="I8">
@@ -6767,7 +6767,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="462" name="Convert_313902" type="Convert" version="opset1">
+		<layer id="462" name="Convert_313900" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6786,7 +6786,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="463" name="Constant_313903" type="Const" version="opset1">
+		<layer id="463" name="Constant_313901" type="Const" version="opset1">
 			<data element_type="f32" shape="120, 1, 1, 1" offset="77588" size="480" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7010,7 +7010,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="475" name="Constant_313905" type="Const" version="opset1">
+		<layer id="475" name="Constant_313903" type="Const" version="opset1">
 			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="79508" size="1080" />
 			<output>
 				<port id="0" precision="I8">
@@ -7022,7 +7022,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="476" name="Convert_313906" type="Convert" version="opset1">
+		<layer id="476" name="Convert_313904" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7043,7 +7043,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="477" name="Constant_313907" type="Const" version="opset1">
+		<layer id="477" name="Constant_313905" type="Const" version="opset1">
 			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="80588" size="480" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7232,7 +7232,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="489" name="Constant_313909" type="Const" version="opset1">
+		<layer id="489" name="Constant_313907" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 120, 1, 1" offset="81548" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -7243,7 +7243,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="490" name="Convert_313910" type="Convert" version="opset1">
+		<layer id="490" name="Convert_313908" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7262,7 +7262,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="491" name="Constant_313911" type="Const" version="opset1">
+		<layer id="491" name="Constant_313909" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="91148" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7406,7 +7406,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="501" name="Constant_313913" type="Const" version="opset1">
+		<layer id="501" name="Constant_313911" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 80, 1, 1" offset="91796" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -7417,7 +7417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="502" name="Convert_313914" type="Convert" version="opset1">
+		<layer id="502" name="Convert_313912" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7436,7 +7436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="503" name="Constant_313915" type="Const" version="opset1">
+		<layer id="503" name="Constant_313913" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1" offset="112916" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7660,7 +7660,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="515" name="Constant_313917" type="Const" version="opset1">
+		<layer id="515" name="Constant_313915" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="117140" size="2376" />
 			<output>
 				<port id="0" precision="I8">
@@ -7672,7 +7672,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="516" name="Convert_313918" type="Convert" version="opset1">
+		<layer id="516" name="Convert_313916" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7693,7 +7693,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="517" name="Constant_313919" type="Const" version="opset1">
+		<layer id="517" name="Constant_313917" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="119516" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7882,7 +7882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="529" name="Constant_313921" type="Const" version="opset1">
+		<layer id="529" name="Constant_313919" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 264, 1, 1" offset="121628" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -7893,7 +7893,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="Convert_313922" type="Convert" version="opset1">
+		<layer id="530" name="Convert_313920" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7912,7 +7912,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="531" name="Constant_313923" type="Const" version="opset1">
+		<layer id="531" name="Constant_313921" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="142748" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8128,7 +8128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="547" name="Constant_313925" type="Const" version="opset1">
+		<layer id="547" name="Constant_313923" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 80, 1, 1" offset="143404" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -8139,7 +8139,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="548" name="Convert_313926" type="Convert" version="opset1">
+		<layer id="548" name="Convert_313924" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8158,7 +8158,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="549" name="Constant_313927" type="Const" version="opset1">
+		<layer id="549" name="Constant_313925" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1" offset="163244" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8382,7 +8382,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="561" name="Constant_313929" type="Const" version="opset1">
+		<layer id="561" name="Constant_313927" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="167212" size="2232" />
 			<output>
 				<port id="0" precision="I8">
@@ -8394,7 +8394,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="562" name="Convert_313930" type="Convert" version="opset1">
+		<layer id="562" name="Convert_313928" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8415,7 +8415,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="563" name="Constant_313931" type="Const" version="opset1">
+		<layer id="563" name="Constant_313929" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="169444" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8604,7 +8604,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="575" name="Constant_313933" type="Const" version="opset1">
+		<layer id="575" name="Constant_313931" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 248, 1, 1" offset="171428" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -8615,7 +8615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="576" name="Convert_313934" type="Convert" version="opset1">
+		<layer id="576" name="Convert_313932" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8634,7 +8634,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="577" name="Constant_313935" type="Const" version="opset1">
+		<layer id="577" name="Constant_313933" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="191268" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8850,7 +8850,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="593" name="Constant_313937" type="Const" version="opset1">
+		<layer id="593" name="Constant_313935" type="Const" version="opset1">
 			<data element_type="i8" shape="224, 80, 1, 1" offset="191924" size="17920" />
 			<output>
 				<port id="0" precision="I8">
@@ -8861,7 +8861,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="594" name="Convert_313938" type="Convert" version="opset1">
+		<layer id="594" name="Convert_313936" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8880,7 +8880,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="595" name="Constant_313939" type="Const" version="opset1">
+		<layer id="595" name="Constant_313937" type="Const" version="opset1">
 			<data element_type="f32" shape="224, 1, 1, 1" offset="209844" size="896" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9104,7 +9104,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="607" name="Constant_313941" type="Const" version="opset1">
+		<layer id="607" name="Constant_313939" type="Const" version="opset1">
 			<data element_type="i8" shape="224, 1, 1, 5, 5" offset="213428" size="5600" />
 			<output>
 				<port id="0" precision="I8">
@@ -9116,7 +9116,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="608" name="Convert_313942" type="Convert" version="opset1">
+		<layer id="608" name="Convert_313940" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9137,7 +9137,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="609" name="Constant_313943" type="Const" version="opset1">
+		<layer id="609" name="Constant_313941" type="Const" version="opset1">
 			<data element_type="f32" shape="224, 1, 1, 1, 1" offset="219028" size="896" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9326,7 +9326,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="621" name="Constant_313945" type="Const" version="opset1">
+		<layer id="621" name="Constant_313943" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 224, 1, 1" offset="220820" size="25088" />
 			<output>
 				<port id="0" precision="I8">
@@ -9337,7 +9337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="622" name="Convert_313946" type="Convert" version="opset1">
+		<layer id="622" name="Convert_313944" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9356,7 +9356,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="623" name="Constant_313947" type="Const" version="opset1">
+		<layer id="623" name="Constant_313945" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="245908" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9500,7 +9500,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="633" name="Constant_313949" type="Const" version="opset1">
+		<layer id="633" name="Constant_313947" type="Const" version="opset1">
 			<data element_type="i8" shape="368, 112, 1, 1" offset="246812" size="41216" />
 			<output>
 				<port id="0" precision="I8">
@@ -9511,7 +9511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="634" name="Convert_313950" type="Convert" version="opset1">
+		<layer id="634" name="Convert_313948" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9530,7 +9530,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="635" name="Constant_313951" type="Const" version="opset1">
+		<layer id="635" name="Constant_313949" type="Const" version="opset1">
 			<data element_type="f32" shape="368, 1, 1, 1" offset="288028" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9754,7 +9754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="647" name="Constant_313953" type="Const" version="opset1">
+		<layer id="647" name="Constant_313951" type="Const" version="opset1">
 			<data element_type="i8" shape="368, 1, 1, 5, 5" offset="293916" size="9200" />
 			<output>
 				<port id="0" precision="I8">
@@ -9766,7 +9766,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Convert_313954" type="Convert" version="opset1">
+		<layer id="648" name="Convert_313952" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9787,7 +9787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="649" name="Constant_313955" type="Const" version="opset1">
+		<layer id="649" name="Constant_313953" type="Const" version="opset1">
 			<data element_type="f32" shape="368, 1, 1, 1, 1" offset="303116" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9976,7 +9976,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="661" name="Constant_313957" type="Const" version="opset1">
+		<layer id="661" name="Constant_313955" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 368, 1, 1" offset="306060" size="41216" />
 			<output>
 				<port id="0" precision="I8">
@@ -9987,7 +9987,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Convert_313958" type="Convert" version="opset1">
+		<layer id="662" name="Convert_313956" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10006,7 +10006,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="663" name="Constant_313959" type="Const" version="opset1">
+		<layer id="663" name="Constant_313957" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="347276" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10222,7 +10222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Constant_313961" type="Const" version="opset1">
+		<layer id="679" name="Constant_313959" type="Const" version="opset1">
 			<data element_type="i8" shape="344, 112, 1, 1" offset="348188" size="38528" />
 			<output>
 				<port id="0" precision="I8">
@@ -10233,7 +10233,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="680" name="Convert_313962" type="Convert" version="opset1">
+		<layer id="680" name="Convert_313960" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10252,7 +10252,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="681" name="Constant_313963" type="Const" version="opset1">
+		<layer id="681" name="Constant_313961" type="Const" version="opset1">
 			<data element_type="f32" shape="344, 1, 1, 1" offset="386716" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10476,7 +10476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Constant_313965" type="Const" version="opset1">
+		<layer id="693" name="Constant_313963" type="Const" version="opset1">
 			<data element_type="i8" shape="344, 1, 1, 5, 5" offset="392220" size="8600" />
 			<output>
 				<port id="0" precision="I8">
@@ -10488,7 +10488,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="694" name="Convert_313966" type="Convert" version="opset1">
+		<layer id="694" name="Convert_313964" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10509,7 +10509,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="695" name="Constant_313967" type="Const" version="opset1">
+		<layer id="695" name="Constant_313965" type="Const" version="opset1">
 			<data element_type="f32" shape="344, 1, 1, 1, 1" offset="400820" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10698,7 +10698,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="707" name="Constant_313969" type="Const" version="opset1">
+		<layer id="707" name="Constant_313967" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 344, 1, 1" offset="403572" size="38528" />
 			<output>
 				<port id="0" precision="I8">
@@ -10709,7 +10709,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="708" name="Convert_313970" type="Convert" version="opset1">
+		<layer id="708" name="Convert_313968" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10728,7 +10728,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="709" name="Constant_313971" type="Const" version="opset1">
+		<layer id="709" name="Constant_313969" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="442100" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10944,7 +10944,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="725" name="Constant_313973" type="Const" version="opset1">
+		<layer id="725" name="Constant_313971" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 112, 1, 1" offset="443012" size="7168" />
 			<output>
 				<port id="0" precision="I8">
@@ -10955,7 +10955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="726" name="Convert_313974" type="Convert" version="opset1">
+		<layer id="726" name="Convert_313972" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10974,7 +10974,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="727" name="Constant_313975" type="Const" version="opset1">
+		<layer id="727" name="Constant_313973" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="450180" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11184,7 +11184,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Constant_313977" type="Const" version="opset1">
+		<layer id="743" name="Constant_313975" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 16, 1, 1" offset="450704" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -11195,7 +11195,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Convert_313978" type="Convert" version="opset1">
+		<layer id="744" name="Convert_313976" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11214,7 +11214,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="745" name="Constant_313979" type="Const" version="opset1">
+		<layer id="745" name="Constant_313977" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="451728" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11430,7 +11430,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="761" name="Constant_313981" type="Const" version="opset1">
+		<layer id="761" name="Constant_313979" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 3, 3" offset="452256" size="13824" />
 			<output>
 				<port id="0" precision="I8">
@@ -11441,7 +11441,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Convert_313982" type="Convert" version="opset1">
+		<layer id="762" name="Convert_313980" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11460,7 +11460,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="763" name="Constant_313983" type="Const" version="opset1">
+		<layer id="763" name="Constant_313981" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="466080" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11622,7 +11622,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="774" name="Constant_313985" type="Const" version="opset1">
+		<layer id="774" name="Constant_313983" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 48, 1, 1" offset="466468" size="3072" />
 			<output>
 				<port id="0" precision="I8">
@@ -11633,7 +11633,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Convert_313986" type="Convert" version="opset1">
+		<layer id="775" name="Convert_313984" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11652,7 +11652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="776" name="Constant_313987" type="Const" version="opset1">
+		<layer id="776" name="Constant_313985" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="469540" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11832,7 +11832,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="790" name="Constant_313989" type="Const" version="opset1">
+		<layer id="790" name="Constant_313987" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 112, 1, 1" offset="469812" size="21504" />
 			<output>
 				<port id="0" precision="I8">
@@ -11843,7 +11843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="791" name="Convert_313990" type="Convert" version="opset1">
+		<layer id="791" name="Convert_313988" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11862,7 +11862,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="792" name="Constant_313991" type="Const" version="opset1">
+		<layer id="792" name="Constant_313989" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="491316" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12086,7 +12086,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Constant_313993" type="Const" version="opset1">
+		<layer id="804" name="Constant_313991" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="494388" size="4800" />
 			<output>
 				<port id="0" precision="I8">
@@ -12098,7 +12098,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="805" name="Convert_313994" type="Convert" version="opset1">
+		<layer id="805" name="Convert_313992" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12119,7 +12119,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="806" name="Constant_313995" type="Const" version="opset1">
+		<layer id="806" name="Constant_313993" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="499188" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12308,7 +12308,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="818" name="Constant_313997" type="Const" version="opset1">
+		<layer id="818" name="Constant_313995" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 192, 1, 1" offset="500724" size="36864" />
 			<output>
 				<port id="0" precision="I8">
@@ -12319,7 +12319,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="819" name="Convert_313998" type="Convert" version="opset1">
+		<layer id="819" name="Convert_313996" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12338,7 +12338,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="820" name="Constant_313999" type="Const" version="opset1">
+		<layer id="820" name="Constant_313997" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="537588" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12482,7 +12482,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="830" name="Constant_314001" type="Const" version="opset1">
+		<layer id="830" name="Constant_313999" type="Const" version="opset1">
 			<data element_type="i8" shape="288, 192, 1, 1" offset="539132" size="55296" />
 			<output>
 				<port id="0" precision="I8">
@@ -12493,7 +12493,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="831" name="Convert_314002" type="Convert" version="opset1">
+		<layer id="831" name="Convert_314000" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12512,7 +12512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="832" name="Constant_314003" type="Const" version="opset1">
+		<layer id="832" name="Constant_314001" type="Const" version="opset1">
 			<data element_type="f32" shape="288, 1, 1, 1" offset="594428" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12736,7 +12736,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Constant_314005" type="Const" version="opset1">
+		<layer id="844" name="Constant_314003" type="Const" version="opset1">
 			<data element_type="i8" shape="288, 1, 1, 5, 5" offset="599036" size="7200" />
 			<output>
 				<port id="0" precision="I8">
@@ -12748,7 +12748,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="Convert_314006" type="Convert" version="opset1">
+		<layer id="845" name="Convert_314004" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12769,7 +12769,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="Constant_314007" type="Const" version="opset1">
+		<layer id="846" name="Constant_314005" type="Const" version="opset1">
 			<data element_type="f32" shape="288, 1, 1, 1, 1" offset="606236" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12958,7 +12958,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="858" name="Constant_314009" type="Const" version="opset1">
+		<layer id="858" name="Constant_314007" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 288, 1, 1" offset="608540" size="55296" />
 			<output>
 				<port id="0" precision="I8">
@@ -12969,7 +12969,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Convert_314010" type="Convert" version="opset1">
+		<layer id="859" name="Convert_314008" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12988,7 +12988,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="Constant_314011" type="Const" version="opset1">
+		<layer id="860" name="Constant_314009" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="663836" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13204,7 +13204,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="876" name="Constant_314013" type="Const" version="opset1">
+		<layer id="876" name="Constant_314011" type="Const" version="opset1">
 			<data element_type="i8" shape="176, 192, 1, 1" offset="665388" size="33792" />
 			<output>
 				<port id="0" precision="I8">
@@ -13215,7 +13215,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="877" name="Convert_314014" type="Convert" version="opset1">
+		<layer id="877" name="Convert_314012" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13234,7 +13234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="878" name="Constant_314015" type="Const" version="opset1">
+		<layer id="878" name="Constant_314013" type="Const" version="opset1">
 			<data element_type="f32" shape="176, 1, 1, 1" offset="699180" size="704" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13458,7 +13458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="890" name="Constant_314017" type="Const" version="opset1">
+		<layer id="890" name="Constant_314015" type="Const" version="opset1">
 			<data element_type="i8" shape="176, 1, 1, 5, 5" offset="701996" size="4400" />
 			<output>
 				<port id="0" precision="I8">
@@ -13470,7 +13470,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="891" name="Convert_314018" type="Convert" version="opset1">
+		<layer id="891" name="Convert_314016" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13491,7 +13491,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="892" name="Constant_314019" type="Const" version="opset1">
+		<layer id="892" name="Constant_314017" type="Const" version="opset1">
 			<data element_type="f32" shape="176, 1, 1, 1, 1" offset="706396" size="704" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13680,7 +13680,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="904" name="Constant_314021" type="Const" version="opset1">
+		<layer id="904" name="Constant_314019" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 176, 1, 1" offset="707804" size="33792" />
 			<output>
 				<port id="0" precision="I8">
@@ -13691,7 +13691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="905" name="Convert_314022" type="Convert" version="opset1">
+		<layer id="905" name="Convert_314020" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13710,7 +13710,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="906" name="Constant_314023" type="Const" version="opset1">
+		<layer id="906" name="Constant_314021" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="741596" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13926,7 +13926,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="922" name="Constant_314025" type="Const" version="opset1">
+		<layer id="922" name="Constant_314023" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 192, 1, 1" offset="743148" size="18432" />
 			<output>
 				<port id="0" precision="I8">
@@ -13937,7 +13937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="923" name="Convert_314026" type="Convert" version="opset1">
+		<layer id="923" name="Convert_314024" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13956,7 +13956,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Constant_314027" type="Const" version="opset1">
+		<layer id="924" name="Constant_314025" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="761580" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14166,7 +14166,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="940" name="Constant_314029" type="Const" version="opset1">
+		<layer id="940" name="Constant_314027" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 16, 1, 1" offset="762360" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -14177,7 +14177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="941" name="Convert_314030" type="Convert" version="opset1">
+		<layer id="941" name="Convert_314028" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14196,7 +14196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="942" name="Constant_314031" type="Const" version="opset1">
+		<layer id="942" name="Constant_314029" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="763896" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14412,7 +14412,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="958" name="Constant_314033" type="Const" version="opset1">
+		<layer id="958" name="Constant_314031" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 48, 3, 3" offset="764680" size="27648" />
 			<output>
 				<port id="0" precision="I8">
@@ -14423,7 +14423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="959" name="Convert_314034" type="Convert" version="opset1">
+		<layer id="959" name="Convert_314032" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14442,7 +14442,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="960" name="Constant_314035" type="Const" version="opset1">
+		<layer id="960" name="Constant_314033" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="792328" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14604,7 +14604,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="971" name="Constant_314037" type="Const" version="opset1">
+		<layer id="971" name="Constant_314035" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 64, 1, 1" offset="792844" size="6144" />
 			<output>
 				<port id="0" precision="I8">
@@ -14615,7 +14615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="972" name="Convert_314038" type="Convert" version="opset1">
+		<layer id="972" name="Convert_314036" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14634,7 +14634,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="973" name="Constant_314039" type="Const" version="opset1">
+		<layer id="973" name="Constant_314037" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="798988" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14832,7 +14832,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="988" name="Constant_314041" type="Const" version="opset1">
+		<layer id="988" name="Constant_314039" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 96, 3, 3" offset="799384" size="82944" />
 			<output>
 				<port id="0" precision="I8">
@@ -14843,7 +14843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="989" name="Convert_314042" type="Convert" version="opset1">
+		<layer id="989" name="Convert_314040" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14862,7 +14862,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="990" name="Constant_314043" type="Const" version="opset1">
+		<layer id="990" name="Constant_314041" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="882328" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15024,7 +15024,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1001" name="Constant_314045" type="Const" version="opset1">
+		<layer id="1001" name="Constant_314043" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 96, 1, 1" offset="883100" size="6144" />
 			<output>
 				<port id="0" precision="I8">
@@ -15035,7 +15035,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1002" name="Convert_314046" type="Convert" version="opset1">
+		<layer id="1002" name="Convert_314044" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15054,7 +15054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1003" name="Constant_314047" type="Const" version="opset1">
+		<layer id="1003" name="Constant_314045" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="889244" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15412,7 +15412,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="Constant_314049" type="Const" version="opset1">
+		<layer id="1032" name="Constant_314047" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 64, 3, 3" offset="889800" size="36864" />
 			<output>
 				<port id="0" precision="I8">
@@ -15423,7 +15423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1033" name="Convert_314050" type="Convert" version="opset1">
+		<layer id="1033" name="Convert_314048" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15442,7 +15442,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Constant_314051" type="Const" version="opset1">
+		<layer id="1034" name="Constant_314049" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="926664" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15676,7 +15676,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Constant_314053" type="Const" version="opset1">
+		<layer id="1051" name="Constant_314051" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 64, 1, 1" offset="927188" size="3072" />
 			<output>
 				<port id="0" precision="I8">
@@ -15687,7 +15687,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Convert_314054" type="Convert" version="opset1">
+		<layer id="1052" name="Convert_314052" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15706,7 +15706,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1053" name="Constant_314055" type="Const" version="opset1">
+		<layer id="1053" name="Constant_314053" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="930260" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16016,7 +16016,7 @@
 			</output>
 		</layer>
 		<layer id="1077" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930664" size="4" />
+			<data element_type="f32" shape="" offset="930668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16028,7 +16028,7 @@
 			</output>
 		</layer>
 		<layer id="1079" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930664" size="4" />
+			<data element_type="f32" shape="" offset="930668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16056,8 +16056,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1081" name="Constant_314057" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 48, 3, 3" offset="930668" size="20736" />
+		<layer id="1081" name="Constant_314055" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 48, 3, 3" offset="930672" size="20736" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16067,7 +16067,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1082" name="Convert_314058" type="Convert" version="opset1">
+		<layer id="1082" name="Convert_314056" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16086,8 +16086,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1083" name="Constant_314059" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="951404" size="192" />
+		<layer id="1083" name="Constant_314057" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="951408" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16148,7 +16148,7 @@
 			</output>
 		</layer>
 		<layer id="1086" name="Reshape_1807" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="951596" size="192" />
+			<data element_type="f32" shape="1, 48, 1, 1" offset="951600" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16184,25 +16184,25 @@
 			</output>
 		</layer>
 		<layer id="1088" name="mix.2.1/node_Conv_536/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951788" size="4" />
+			<data element_type="f32" shape="" offset="951792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1089" name="mix.2.1/node_Conv_536/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951792" size="4" />
+			<data element_type="f32" shape="" offset="951796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1090" name="mix.2.1/node_Conv_536/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951788" size="4" />
+			<data element_type="f32" shape="" offset="951792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1091" name="mix.2.1/node_Conv_536/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951792" size="4" />
+			<data element_type="f32" shape="" offset="951796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16280,7 +16280,7 @@
 			</output>
 		</layer>
 		<layer id="1096" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951796" size="4" />
+			<data element_type="f32" shape="" offset="951800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16292,7 +16292,7 @@
 			</output>
 		</layer>
 		<layer id="1098" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951796" size="4" />
+			<data element_type="f32" shape="" offset="951800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16320,8 +16320,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1100" name="Constant_314061" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="951800" size="1152" />
+		<layer id="1100" name="Constant_314059" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="951804" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16331,7 +16331,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1101" name="Convert_314062" type="Convert" version="opset1">
+		<layer id="1101" name="Convert_314060" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16350,8 +16350,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1102" name="Constant_314063" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="952952" size="96" />
+		<layer id="1102" name="Constant_314061" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="952956" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16412,7 +16412,7 @@
 			</output>
 		</layer>
 		<layer id="1105" name="Reshape_1823" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="953048" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="953052" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16448,25 +16448,25 @@
 			</output>
 		</layer>
 		<layer id="1107" name="narrow.1.1/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953144" size="4" />
+			<data element_type="f32" shape="" offset="953148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1108" name="narrow.1.1/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953148" size="4" />
+			<data element_type="f32" shape="" offset="953152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1109" name="narrow.1.1/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953144" size="4" />
+			<data element_type="f32" shape="" offset="953148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1110" name="narrow.1.1/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953148" size="4" />
+			<data element_type="f32" shape="" offset="953152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16517,25 +16517,25 @@
 			</output>
 		</layer>
 		<layer id="1113" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953152" size="4" />
+			<data element_type="f32" shape="" offset="953156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1114" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953156" size="4" />
+			<data element_type="f32" shape="" offset="953160" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1115" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953152" size="4" />
+			<data element_type="f32" shape="" offset="953156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1116" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953156" size="4" />
+			<data element_type="f32" shape="" offset="953160" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16589,25 +16589,25 @@
 			</output>
 		</layer>
 		<layer id="1119" name="/node_add_574/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953160" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1120" name="/node_add_574/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953164" size="4" />
+			<data element_type="f32" shape="" offset="953168" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1121" name="/node_add_574/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953160" size="4" />
+			<data element_type="f32" shape="" offset="953164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1122" name="/node_add_574/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953164" size="4" />
+			<data element_type="f32" shape="" offset="953168" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16660,7 +16660,7 @@
 			</output>
 		</layer>
 		<layer id="1126" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953168" size="4" />
+			<data element_type="f32" shape="" offset="953172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16672,7 +16672,7 @@
 			</output>
 		</layer>
 		<layer id="1128" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953168" size="4" />
+			<data element_type="f32" shape="" offset="953172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16700,8 +16700,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1130" name="Constant_314065" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 3, 3" offset="953172" size="5184" />
+		<layer id="1130" name="Constant_314063" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 3, 3" offset="953176" size="5184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16711,7 +16711,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1131" name="Convert_314066" type="Convert" version="opset1">
+		<layer id="1131" name="Convert_314064" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16730,8 +16730,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1132" name="Constant_314067" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="958356" size="96" />
+		<layer id="1132" name="Constant_314065" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="958360" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16792,7 +16792,7 @@
 			</output>
 		</layer>
 		<layer id="1135" name="Reshape_1841" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="958452" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="958456" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16828,25 +16828,25 @@
 			</output>
 		</layer>
 		<layer id="1137" name="mix.1.1/node_Conv_540/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958548" size="4" />
+			<data element_type="f32" shape="" offset="958552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1138" name="mix.1.1/node_Conv_540/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958552" size="4" />
+			<data element_type="f32" shape="" offset="958556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1139" name="mix.1.1/node_Conv_540/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958548" size="4" />
+			<data element_type="f32" shape="" offset="958552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1140" name="mix.1.1/node_Conv_540/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958552" size="4" />
+			<data element_type="f32" shape="" offset="958556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16924,7 +16924,7 @@
 			</output>
 		</layer>
 		<layer id="1145" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958556" size="4" />
+			<data element_type="f32" shape="" offset="958560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16936,7 +16936,7 @@
 			</output>
 		</layer>
 		<layer id="1147" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958556" size="4" />
+			<data element_type="f32" shape="" offset="958560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16964,8 +16964,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1149" name="Constant_314069" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 24, 1, 1" offset="958560" size="192" />
+		<layer id="1149" name="Constant_314067" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 24, 1, 1" offset="958564" size="192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -16975,7 +16975,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1150" name="Convert_314070" type="Convert" version="opset1">
+		<layer id="1150" name="Convert_314068" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16994,8 +16994,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1151" name="Constant_314071" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="958752" size="32" />
+		<layer id="1151" name="Constant_314069" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="958756" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17056,7 +17056,7 @@
 			</output>
 		</layer>
 		<layer id="1154" name="Reshape_1857" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="958784" size="32" />
+			<data element_type="f32" shape="1, 8, 1, 1" offset="958788" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17092,25 +17092,25 @@
 			</output>
 		</layer>
 		<layer id="1156" name="narrow.0.1/node_Conv_542/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958816" size="4" />
+			<data element_type="f32" shape="" offset="958820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1157" name="narrow.0.1/node_Conv_542/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958820" size="4" />
+			<data element_type="f32" shape="" offset="958824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1158" name="narrow.0.1/node_Conv_542/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958816" size="4" />
+			<data element_type="f32" shape="" offset="958820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1159" name="narrow.0.1/node_Conv_542/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958820" size="4" />
+			<data element_type="f32" shape="" offset="958824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17161,25 +17161,25 @@
 			</output>
 		</layer>
 		<layer id="1162" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958824" size="4" />
+			<data element_type="f32" shape="" offset="958828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1163" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958828" size="4" />
+			<data element_type="f32" shape="" offset="958832" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1164" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958824" size="4" />
+			<data element_type="f32" shape="" offset="958828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1165" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958828" size="4" />
+			<data element_type="f32" shape="" offset="958832" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17233,25 +17233,25 @@
 			</output>
 		</layer>
 		<layer id="1168" name="/node_add_603/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958832" size="4" />
+			<data element_type="f32" shape="" offset="958836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1169" name="/node_add_603/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+			<data element_type="f32" shape="" offset="958840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1170" name="/node_add_603/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958832" size="4" />
+			<data element_type="f32" shape="" offset="958836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1171" name="/node_add_603/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+			<data element_type="f32" shape="" offset="958840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17304,7 +17304,7 @@
 			</output>
 		</layer>
 		<layer id="1175" name="/node_relu_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+			<data element_type="f32" shape="" offset="958840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17316,7 +17316,7 @@
 			</output>
 		</layer>
 		<layer id="1177" name="/node_relu_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+			<data element_type="f32" shape="" offset="958840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17344,8 +17344,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1179" name="Constant_314073" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 8, 3, 3" offset="958840" size="576" />
+		<layer id="1179" name="Constant_314071" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 8, 3, 3" offset="958844" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17355,7 +17355,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1180" name="Convert_314074" type="Convert" version="opset1">
+		<layer id="1180" name="Convert_314072" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17374,8 +17374,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1181" name="Constant_314075" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="959416" size="32" />
+		<layer id="1181" name="Constant_314073" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="959420" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17436,7 +17436,7 @@
 			</output>
 		</layer>
 		<layer id="1184" name="Reshape_1875" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="959448" size="32" />
+			<data element_type="f32" shape="1, 8, 1, 1" offset="959452" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17472,25 +17472,25 @@
 			</output>
 		</layer>
 		<layer id="1186" name="mix.0.1/node_Conv_544/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959480" size="4" />
+			<data element_type="f32" shape="" offset="959484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1187" name="mix.0.1/node_Conv_544/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959484" size="4" />
+			<data element_type="f32" shape="" offset="959488" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1188" name="mix.0.1/node_Conv_544/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959480" size="4" />
+			<data element_type="f32" shape="" offset="959484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1189" name="mix.0.1/node_Conv_544/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959484" size="4" />
+			<data element_type="f32" shape="" offset="959488" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17562,7 +17562,7 @@
 			</output>
 		</layer>
 		<layer id="1193" name="output.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 3, 3" offset="959488" size="288" />
+			<data element_type="f32" shape="1, 8, 3, 3" offset="959492" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output.weight">
 					<dim>1</dim>
@@ -17598,7 +17598,7 @@
 			</output>
 		</layer>
 		<layer id="1195" name="Reshape_1891" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="959776" size="4" />
+			<data element_type="f32" shape="1, 1, 1, 1" offset="959780" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17634,7 +17634,7 @@
 			</output>
 		</layer>
 		<layer id="1197" name="val_369" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="959780" size="8" />
+			<data element_type="i64" shape="" offset="959784" size="8" />
 			<output>
 				<port id="0" precision="I64" names="val_369" />
 			</output>
