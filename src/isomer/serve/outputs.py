@@ -85,7 +85,7 @@ class OutputCache:
             if not OUTPUT_FORMATS[kind].shows_background:
                 options = replace(options, background=VideoOptions.background)
         request = ResultRequest(kind, options, tuple(job.corrections), job.name, frame)
-        path = folder / "results" / _digest(request) / f"{kind}{frame or ''}{result_suffix(kind)}"
+        path = folder / "results" / _digest(request) / f"{kind}{result_suffix(kind)}"
         if not path.exists():
             if len(self._writing) > self.store.limits.queue:
                 raise QueueFullError
@@ -164,8 +164,9 @@ def _is_outdated(request: ResultRequest, job: Job) -> bool:
 
 
 def _digest(request: ResultRequest) -> str:
-    """Return a name for the folder of a result, which differs for other options or corrections."""
+    """Return a name for the folder of a result, which differs for other options, corrections or frames."""
     text = json.dumps([vars(request.options), request.corrections], sort_keys=True, default=str)
+    text += str(request.frame or "")
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
