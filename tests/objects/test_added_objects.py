@@ -95,3 +95,9 @@ def test_an_object_that_is_removed_and_added_again_stays_in_the_other_frames(obj
     maps, objects = correct(nothing, Correction(5, add=((250 / 320, 60 / 180),), object_id=object_id))
     assert objects.labels[5][60, 250] == (object_id or 1)
     assert min(iou(maps[index] > 127, TRUTH[index] == 1) for index in (0, 20, 39)) > 0.8
+
+
+@pytest.mark.parametrize(("x", "stays"), [(176, True), (152, False)])
+def test_a_click_on_the_edge_of_an_added_object_trims_it_and_one_in_its_middle_takes_it_back(x, stays):
+    maps, _ = correct(POINT, Correction(5, remove=((x / 320, 125 / 180),)))
+    assert (maps[5][125, 140] > 127, maps[5][125, x] > 127) == (stays, False)

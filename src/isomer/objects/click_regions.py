@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+import math
+from collections.abc import Callable, Collection, Iterable, Iterator
 
 import cv2
 import numpy as np
@@ -34,10 +35,12 @@ def remove_clicked_regions(
     threshold: float,
     remove: Iterable[Point],
     is_other: Callable[[NDArray[np.bool_]], bool],
+    added: Collection[Point] = (),
 ) -> Probability:
     """Remove clicked regions if they are other objects: by `is_other`, or because the click is in their middle.
 
-    The object IDs, uint8 [h, w], tell objects that touch apart.
+    The object IDs, uint8 [h, w], tell objects that touch apart. Parts with points that were `added` stay, unless the
+    click is so near that it takes them back.
     """
     for cell in find_cells(remove, probability.shape):
         regions, areas = find_regions(probability >= threshold, labels)
@@ -46,14 +49,12 @@ def remove_clicked_regions(
             continue
         is_mostly_removed = (after[region] < threshold).mean() > _MAX_REMOVED
         is_small = areas[regions[cell]] < areas.max() or is_mostly_removed
-        if (is_small and _is_middle(region, cell)) or is_other(region):
-            probability = _remove(probability, region, threshold)
+        depth = cv2.distanceTransform(np.pad(region.view(np.uint8), 1), cv2.DIST_L2, 5)[1:-1, 1:-1]
+        if (is_small and depth[cell] >= _MIDDLE * depth.max()) or is_other(region):
+            parts, _ = find_regions(region & (after >= threshold))
+            kept = [parts[other] for other in find_cells(added, parts.shape) if math.dist(cell, other) > depth[cell]]
+            probability = _remove(probability, region & ~(np.isin(parts, kept) & (parts > 0)), threshold)
     return probability
-
-
-def _is_middle(region: NDArray[np.bool_], cell: tuple[int, int]) -> bool:
-    depth = cv2.distanceTransform(np.pad(region.view(np.uint8), 1), cv2.DIST_L2, 5)[1:-1, 1:-1]
-    return bool(depth[cell] >= _MIDDLE * depth.max())
 
 
 def limit_change(after: Probability, before: Probability, threshold: float, clicks: Clicks) -> Probability:

@@ -33,6 +33,11 @@ class CorrectedFrame:
         shown = draw_box(self.box, self.rough.shape) if self.box else self.rough > 0
         return shown | self._draw_discs(self.clicks)
 
+    @property
+    def only_removes(self) -> bool:
+        """Whether no correction says where the object is."""
+        return not (self.is_painted or self.box or self._of_kind(PointKind.INSIDE))
+
     def draw(
         self, image: NDArray[np.uint8], close_up: CloseUp, memories: Sequence[Memory], prediction: Logits | None
     ) -> Logits:

@@ -150,7 +150,9 @@ class ShotRedrawer:
             corrected[position] = logits = corrected_frame.draw(
                 frame.image, close_up, memories, proposal.logits if proposal else None
             )
-            if (logits > 0).any():
+            # Where the object is hidden, what remains of a removed one must not take its place.
+            is_remainder = selected and not proposal and corrected_frame.only_removes
+            if (logits > 0).any() and not is_remainder:
                 own[position] = Reference.create(CloseUp(frame.image, logits > 0), logits)
                 if not proposal or iou(proposal.logits > 0, logits > 0) < _SAME_OBJECT:
                     selected = {}

@@ -228,6 +228,7 @@ class ShotCorrector:
             self._threshold,
             correction.remove,
             partial(self._is_other_object, features.keys),
+            clicks.add,
         )
         probability = limit_change(after, before, self._threshold, new_clicks)
         if correction.object_id is not None:
