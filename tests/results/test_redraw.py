@@ -8,6 +8,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer.cli.main import main
 from isomer.media.images.files import read_gray, write_image
+from isomer.objects import redrawing
 from isomer.objects.close_up import iou
 from isomer.options import VideoOptions
 from isomer.segment import segment_video
@@ -69,6 +70,20 @@ def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_pat
     correct(project, "--add", "0.7,0.2@1", *words, "--redraw", "1")
     assert iou(read_maps(project, keep=[2]) > 127, truth == 2) > 0.88
     assert iou(read_maps(project, drop=[2]) > 127, truth == 1) > 0.88
+
+
+def test_what_remains_of_a_removed_object_does_not_replace_the_hidden_main_one(tmp_path, monkeypatch):
+    boxes = [
+        MovingBox(RED, (70, 60), lambda n: (30 + 4 * n if n else 900, 90)),
+        *(MovingBox(BLUE, (side, side), lambda n, x=x: (900 if n else x, 20)) for side, x in ((50, 150), (16, 280))),
+    ]
+    monkeypatch.setitem(globals(), "TRUTH", [labels for _, labels in render_boxes(boxes, 4)])
+    project = create_project(tmp_path, boxes)
+    correct(project, "--remove", "0.55,0.25@0", "--redraw", "0")
+    used, nearest = set(), redrawing.nearest_memories
+    monkeypatch.setattr(redrawing, "nearest_memories", lambda found, n: used.update(found) or nearest(found, n))
+    assert iou(read_maps(project)[3] > 127, TRUTH[3] == 1) > 0.88
+    assert min(used) > 0
 
 
 def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
