@@ -78,6 +78,7 @@ def test_what_remains_of_a_removed_object_does_not_replace_the_hidden_main_one(t
         *(MovingBox(BLUE, (side, side), lambda n, x=x: (900 if n else x, 20)) for side, x in ((50, 150), (16, 280))),
     ]
     monkeypatch.setitem(globals(), "TRUTH", [labels for _, labels in render_boxes(boxes, 4)])
+    monkeypatch.setattr("isomer.objects.redrawn_shots.split_into_shots", lambda frames: ((0, 0, f) for f in frames))
     project = create_project(tmp_path, boxes)
     correct(project, "--remove", "0.55,0.25@0", "--redraw", "0")
     used, nearest = set(), redrawing.nearest_memories

@@ -246,7 +246,7 @@ class ShotCorrector:
     def _is_other_object(self, keys: NDArray[np.float32], region: NDArray[np.bool_]) -> bool:
         """Whether a region of a frame does not resemble the largest regions of most key frames."""
         features = _mean_features(keys, region)
-        return float(np.median([main @ features for main in self._main_objects] or [1])) < _MIN_SIMILARITY
+        return float(np.median([float(main @ features) for main in self._main_objects] or [1])) < _MIN_SIMILARITY
 
     def _replace_object(
         self, masks: FrameMasks, is_editable: NDArray[np.bool_], probability: Probability, object_id: int
