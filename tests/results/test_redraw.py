@@ -84,7 +84,7 @@ def test_what_remains_of_a_removed_object_does_not_replace_the_hidden_main_one(t
     used, nearest = set(), redrawing.nearest_memories
     monkeypatch.setattr(redrawing, "nearest_memories", lambda found, n: used.update(found) or nearest(found, n))
     assert iou(read_maps(project)[3] > 127, TRUTH[3] == 1) > 0.88
-    assert min(used) > 0
+    assert used >= {1, 2, 3}
 
 
 def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 _SIZE = 512  # redrawn maps have about as many pixels as a square of this side
 _KEY_INTERVAL = 2  # every second frame follows by optical flow
 _SAME_OBJECT = 0.8  # IoU before and after the corrections of a frame, below which they ask for another object
-_SPECK = 0.1  # fraction of the area of the smallest reference
+_SPECK = 0.1  # fraction of the area of the largest reference
 
 
 class ShotRedrawer:
@@ -152,7 +152,7 @@ class ShotRedrawer:
                 frame.image, close_up, memories, proposal.logits if proposal else None
             )
             # Where the object is hidden, what remains of a removed one must not take its place.
-            is_speck = all(np.mean(logits > 0) < _SPECK * area for _, area in selected.values())
+            is_speck = any(np.mean(logits > 0) < _SPECK * area for _, area in selected.values())
             is_remainder = selected and corrected_frame.only_removes and (is_speck or not proposal)
             if (logits > 0).any() and not is_remainder:
                 own[position] = Reference.create(CloseUp(frame.image, logits > 0), logits)
