@@ -1,6 +1,6 @@
 """J&F of sequences after each click of a simulated user.
 
-    python benchmarks/corrections.py DATASET... [--clicks 5] [--every 3] [--true-masks] [--redraw]
+    python benchmarks/corrections.py DATASET... [--clicks 5] [--every 3] [--true-masks | --fading] [--redraw]
 
 The user selects the frame with the most wrong pixels, and clicks into the middle of its largest wrong region, to add or
 to remove it. Project files are created once, in --projects; each run removes their earlier corrections. J and F follow
@@ -66,6 +66,12 @@ def click_on_error(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence
     height, width = depth.shape
     point = ((float(column) + 0.5) / width, (float(row) + 0.5) / height)
     return Correction(frames[worst], **{"add" if is_missing else "remove": (point,)})
+
+
+def click_without_holding(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence[Mask]) -> Correction | None:
+    """Click as `click_on_error` does, with the fading corrections of version 0.2."""
+    correction = click_on_error(frames, masks, truth)
+    return correction and replace(correction, holds=False)
 
 
 def paint_true_mask(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence[Mask]) -> Correction | None:
@@ -138,12 +144,13 @@ def main() -> None:
     parser.add_argument("datasets", type=Path, nargs="+", help="datasets in the DAVIS layout")
     parser.add_argument("--clicks", type=int, default=5, help="clicks per sequence")
     parser.add_argument("--true-masks", action="store_true", help="paint the true mask of the frame instead")
+    parser.add_argument("--fading", action="store_true", help="use the corrections of version 0.2")
     parser.add_argument("--redraw", action="store_true", help="redraw the sequence after the last click")
     parser.add_argument("--every", type=int, default=1, help="score every N-th frame")
     parser.add_argument("--projects", type=Path, default=Path("projects"), help="folder for project files")
     arguments = parser.parse_args()
     cv2.setNumThreads(1)
-    user = paint_true_mask if arguments.true_masks else click_on_error
+    user = paint_true_mask if arguments.true_masks else click_without_holding if arguments.fading else click_on_error
     counts = [*range(arguments.clicks + 1), *["redrawn"] * arguments.redraw]
     print(f"| J&F by number of clicks | {' | '.join(map(str, counts))} | seconds |")
     print(f"| --- |{' --- |' * (len(counts) + 1)}")

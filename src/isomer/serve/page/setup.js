@@ -5,8 +5,8 @@ import { formatDuration, formatPosition } from "./format-time.js";
 import { listVideos } from "./saved-videos.js";
 import { showView } from "./views.js";
 
-const RELATIVE_TIME = { fast: 0.9, default: 1, best: 15 }; // measured: see Qualities in benchmarks/README.md
-const RELATIVE_TEXT = { fast: "a little faster", default: "for most videos", best: "takes 15 times as long" };
+const RELATIVE_TIME = { fast: 0.9, default: 1, best: 7 }; // measured: see Qualities in benchmarks/README.md
+const RELATIVE_TEXT = { fast: "a little faster", default: "for most videos", best: "takes 7 times as long" };
 const FRAMES_PER_SECOND = 30; // of most videos; browsers do not tell that of a file
 const MIN_SECONDS = 0.5; // of a part
 const $ = (id) => document.getElementById(id);
