@@ -72,7 +72,7 @@ def test_the_description_suffices_to_call_every_route(start: Start, clip: Path) 
     jsonschema = pytest.importorskip("jsonschema")
     client = start(stand_ins.seeing)
     api = client.get("/openapi.json").json()
-    parameters = {"job_id": wait(client, submit(client, clip))["id"], "kind": "masks"}
+    parameters = {"job_id": wait(client, submit(client, clip))["id"], "kind": "masks", "frame": 1}
     bodies = {
         "multipart/form-data": {"files": {"video": clip.read_bytes()}},
         "application/json": {"json": {"frame": 1, "add": [[0.5, 0.5]]}},
