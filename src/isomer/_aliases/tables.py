@@ -28,6 +28,7 @@ MODULES: dict[str, str] = {
     "isomer.segment.looks": "isomer.segment.appearance",
     "isomer.segment.objects": "isomer.objects",
     "isomer.segment.objects.project": "isomer.results.project",
+    "isomer.segment.prefetch": "isomer.prefetch",
     "isomer.train": "isomer.training",
 }
 """Old modules and packages that a release documented, or that pickles of its results name.

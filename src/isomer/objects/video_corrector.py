@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 class VideoCorrector:
-    """Applies corrections, given with the positions of their frames, in one of two ways; see `ShotCorrector`."""
+    """Applies corrections, given with the positions of their frames, to whole shots or to the last frame."""
 
     def __init__(
         self,
