@@ -88,6 +88,7 @@ def prefetch(items: Iterable[T], ahead: int = 2) -> Generator[T, None, None]:
                 raise result
             free_places.release()
             yield result[0]
+            del result  # it may be large
     finally:
         atexit.unregister(stop)
         stop()

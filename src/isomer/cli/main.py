@@ -26,6 +26,7 @@ from isomer.cli._parser import CommandParser, HelpFormatter, Parser, format_comm
 from isomer.cli._signals import TerminationHandler
 from isomer.errors import ArgumentError, ArgumentWarning, InputError, require, suggestion
 from isomer.files import suggest_file
+from isomer.process_settings import let_idle_threads_sleep, return_large_blocks
 
 _COMMANDS = [
     module.name
@@ -134,6 +135,8 @@ def console() -> NoReturn:
             os.fstat(number)
         except OSError:
             os.open(os.devnull, os.O_RDWR)
+    let_idle_threads_sleep()
+    return_large_blocks()
     code = main()
     atexit._run_exitfuncs()
     os._exit(code)

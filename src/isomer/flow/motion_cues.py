@@ -7,6 +7,7 @@ when a neighboring frame is aligned by that, the difference of the two shows eve
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache, reduce
 
 import cv2
 import numpy as np
@@ -50,7 +51,7 @@ def compute_motion_cues(
         points = np.s_[rows.start : rows.stop : step, columns.start : columns.stop : step]
         motions = ((neighbor, _fit_motion(neighbor, points, is_part, is_wide=margin > 0)) for neighbor in neighbors)
         deviations = [_compare(neighbor, motion, window) for neighbor, motion in motions if motion is not None]
-        cues.append(cv2.LUT(np.min(deviations, 0), _COMPRESS) if deviations else unknown)
+        cues.append(cv2.LUT(reduce(cv2.min, deviations), _COMPRESS) if deviations else unknown)
     return np.asarray(cv2.merge(cues), np.uint8)
 
 
@@ -64,10 +65,15 @@ def _fit_motion(
     source = pixel_grid(*is_part.shape)[points][is_used]
     target = source + neighbor.flow[points][is_used]
     if is_wide:
-        order = np.random.default_rng(0).permutation(len(source))  # this method trusts the first points most
+        order = _shuffled(len(source))  # this method trusts the first points most
         return cv2.findHomography(source[order], target[order], cv2.RHO, _TOLERANCE, maxIters=60)[0]
     matrix = cv2.estimateAffinePartial2D(source, target, None, cv2.RANSAC, _TOLERANCE, 30, refineIters=1)[0]
     return None if matrix is None else np.vstack([matrix, (0, 0, 1)])
+
+
+@lru_cache(maxsize=512)
+def _shuffled(count: int) -> NDArray[np.int64]:
+    return np.random.default_rng(0).permutation(count)
 
 
 def _compare(neighbor: Correspondence, motion: cv2.typing.MatLike, window: Window) -> cv2.typing.MatLike:

@@ -121,8 +121,10 @@ def iou(one: Mask, other: Mask) -> float:
 
 def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
-    _, labels = cv2.connectedComponents(mask.view(np.uint8))
-    return np.isin(labels, np.unique(labels[mask & by]))
+    count, labels = cv2.connectedComponents(mask.view(np.uint8))
+    is_touched = np.zeros(count, bool)
+    is_touched[labels[mask & by]] = True
+    return is_touched.take(labels)
 
 
 def box_points(x: float, y: float, width: float, height: float) -> list[PromptPoint]:

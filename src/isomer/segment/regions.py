@@ -31,7 +31,8 @@ def remove_regions(probability: Probability, is_removed: NDArray[np.bool_]) -> P
     if not is_removed.any():
         return probability
     labels = label_regions(probability)[1]
-    near_removed = cv2.dilate(is_removed[labels].astype(np.uint8), _BORDER) > 0
-    is_kept = (labels > 0) & ~is_removed[labels]
+    removed = is_removed.take(labels)
+    near_removed = cv2.dilate(removed.view(np.uint8), _BORDER) > 0
+    is_kept = (labels > 0) & ~removed
     result = np.where(near_removed & ~is_kept, probability * np.float32(_REMAINING), probability)
     return result.astype(np.float32, copy=False)

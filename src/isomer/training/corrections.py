@@ -23,8 +23,8 @@ from isomer.datasets.sequences import VideoSequence
 from isomer.files import atomic_path
 from isomer.model.correction_network import CorrectionNetwork
 from isomer.model.zoo import create_model
+from isomer.process_settings import keep_freed_memory
 from isomer.runtime import create_backend
-from isomer.training.allocator import keep_freed_memory
 from isomer.training.arguments import create_parser, list_images, list_videos
 from isomer.training.click_samples import GRID, View, ViewSampler, click_errors
 from isomer.training.ema import train_average

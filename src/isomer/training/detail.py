@@ -27,9 +27,9 @@ from isomer.model.detail_network import DetailNetwork
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
+from isomer.process_settings import keep_freed_memory
 from isomer.runtime.convert_detail import export_detail
 from isomer.segment import Segmenter
-from isomer.training.allocator import keep_freed_memory
 from isomer.training.arguments import create_parser, list_images, list_videos
 from isomer.training.detail_samples import CloseUpSampler
 from isomer.training.ema import MovingAverage

@@ -31,6 +31,7 @@ from isomer.media.frame import (
     pixel_aspect,
 )
 from isomer.media.images.color import ColorSpace
+from isomer.media.images.yuv import to_yuv420
 from isomer.media.writing.audio import AudioFormat, AudioWriter
 from isomer.media.writing.frame_writer import FrameWriter
 
@@ -38,7 +39,6 @@ from isomer.media.writing.frame_writer import FrameWriter
 _MUXER_OPTIONS = {"movflags": "+faststart", "fflags": "+bitexact"}
 _THREADS = 4  # threads of an encoder; the number changes the bytes, so it does not depend on the machine
 _FINE_TICKS = 90_000  # time stamps per second that are fine enough for any variable frame rate
-_LIMITED_RANGE = np.linspace(16, 235, 256).round().astype(np.uint8)  # luma of gray levels
 
 _FORMATS = {(): "gray", (3,): "rgb24", (4,): "rgba"}
 _FORMATS16 = {(3,): "rgb48le", (4,): "rgba64le"}
@@ -182,11 +182,8 @@ class VideoWriter(FrameWriter):
 
     def _convert(self, image: Pixels) -> VideoFrame:
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the pixel format of the encoder."""
-        if image.ndim == 2 and self._encoding.pixel_format == "yuv420p":
-            height, width = image.shape
-            planes = np.full((height * 3 // 2, width), 128, np.uint8)  # luma, then two chroma planes without color
-            cv2.LUT(image, _LIMITED_RANGE, planes[:height])
-            return VideoFrame.from_ndarray(planes, "yuv420p")
+        if self._encoding.pixel_format == "yuv420p" and image.dtype == np.uint8 and image.shape[2:] != (4,):
+            return VideoFrame.from_ndarray(to_yuv420(image), "yuv420p")
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
         rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020

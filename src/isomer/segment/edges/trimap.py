@@ -79,7 +79,8 @@ def _remove_small_regions(probability: Plane) -> Plane:
         _, regions, stats, _ = cv2.connectedComponentsWithStats(side.view(np.uint8), connectivity=connectivity)
         is_small = stats[:, cv2.CC_STAT_AREA] < MIN_REGION * probability.size
         is_small[0] = False
-        result[is_small[regions]] = replacement
+        if is_small.any():
+            result[is_small.take(regions)] = replacement
     return result
 
 
