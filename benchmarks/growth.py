@@ -3,12 +3,13 @@
     python benchmarks/growth.py [--only pixels objects]
 
 Each row runs a command on a small and on a large input, both made here. The ratio of their processor times holds on a
-busy machine too.
+busy machine too. `length` and `project` take about a quarter of an hour each.
 """
 
 from __future__ import annotations
 
 import argparse
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -24,6 +25,8 @@ from isomer.media import SegmentedFrame
 from isomer.objects.video_tracker import track_objects
 
 _ISOMER = [sys.executable, "-m", "isomer"]
+_FFMPEG = ["ffmpeg", "-v", "error"]
+_SIX_MINUTES = 6 * 60 * 24  # frames
 
 
 class Growth(NamedTuple):
@@ -40,28 +43,29 @@ class Growth(NamedTuple):
     command: Callable[[Path, bool], list[str]]
 
 
-def make_video(folder: Path, large: bool) -> Path:
-    """Render a video of 144 frames; the large one shows it ten times."""
-    video, repeated = render_video(folder / "clip.mp4", 144), folder / "repeated.mp4"
-    if not large:
-        return video
-    loop = ["ffmpeg", "-v", "error", "-stream_loop", "9", "-i", str(video), "-c", "copy", str(repeated)]
-    subprocess.run(loop, check=True)
-    return repeated
+def make_video(folder: Path, frames: int, size: str = "854:480") -> Path:
+    """Return a video that repeats a rendered clip."""
+    clip, scaled, video = (
+        render_video(folder / "clip.mp4", min(frames, 144)),
+        folder / "scaled.mp4",
+        folder / "video.mp4",
+    )
+    subprocess.run([*_FFMPEG, "-i", str(clip), "-vf", f"scale={size}", "-bf", "0", str(scaled)], check=True)
+    repeat = ["-stream_loop", "-1", "-i", str(scaled), "-c", "copy", "-frames", str(frames)]
+    subprocess.run([*_FFMPEG, *repeat, str(video)], check=True)
+    return video
 
 
 def segment_length(folder: Path, large: bool) -> list[str]:
     """Segment a video, with object IDs."""
-    video = make_video(folder, large)
+    video = make_video(folder, 10_000 if large else 1000)
     return [*_ISOMER, "segment", str(video), "--objects", "-q", "-o", str(folder / "out.mp4")]
 
 
 def segment_pixels(folder: Path, large: bool) -> list[str]:
     """Segment a video of a larger frame size."""
-    video, scaled = render_video(folder / "clip.mp4", 48), folder / "scaled.mp4"
-    size = "3840:2160" if large else "1214:682"
-    subprocess.run(["ffmpeg", "-v", "error", "-i", str(video), "-vf", f"scale={size}", str(scaled)], check=True)
-    return [*_ISOMER, "segment", str(scaled), "-q", "-o", str(folder / "out.mp4")]
+    video = make_video(folder, 48, "3840:2160" if large else "1214:682")
+    return [*_ISOMER, "segment", str(video), "-q", "-o", str(folder / "out.mp4")]
 
 
 def track_many(folder: Path, large: bool) -> list[str]:
@@ -70,11 +74,15 @@ def track_many(folder: Path, large: bool) -> list[str]:
 
 
 def correct_project(folder: Path, large: bool) -> list[str]:
-    """Write the outputs of a corrected project."""
-    video, project = make_video(folder, large), str(folder / "clip.isomer.json")
-    subprocess.run([*_ISOMER, "objects", str(video), "-q", "-o", project], check=True, stdout=subprocess.DEVNULL)
-    subprocess.run([*_ISOMER, "correct", project, "--remove", "0.1,0.1@20", "-q"], check=True)
-    return [*_ISOMER, "segment", project, "-q", "-o", str(folder / "out.mp4")]
+    """Create a project, correct it once in six minutes and write its overlay. Small frames keep this short."""
+    frames = 10 * _SIX_MINUTES if large else _SIX_MINUTES
+    video, project = make_video(folder, frames, "128:72"), str(folder / "video.isomer.json")
+    commands = [
+        ["objects", str(video), "--size", "96", "--detail", "0", "-o", project],
+        *(["correct", project, "--remove", f"0.5,0.5@{frame}"] for frame in range(1000, frames, _SIX_MINUTES)),
+        ["segment", project, "-o", str(folder / "out.mp4")],
+    ]
+    return ["sh", "-c", " && ".join(shlex.join([*_ISOMER, *command, "-q"]) for command in commands)]
 
 
 def evaluate_dataset(folder: Path, large: bool) -> list[str]:
@@ -92,10 +100,10 @@ def evaluate_dataset(folder: Path, large: bool) -> list[str]:
 
 
 ROWS = {
-    "length": Growth("144 frames", "1,440 frames", segment_length),
+    "length": Growth("1,000 frames", "10,000 frames", segment_length),
     "pixels": Growth("1214x682", "3840x2160", segment_pixels),
     "objects": Growth("10 objects", "100 objects", track_many),
-    "project": Growth("corrected project of 144 frames", "1,440 frames", correct_project),
+    "project": Growth("project of 6 minutes", "one hour", correct_project),
     "dataset": Growth("evaluation of 100 sequences", "1,000 sequences", evaluate_dataset),
 }
 

@@ -25,9 +25,10 @@ def test_shots_do_not_depend_on_earlier_corrections(monkeypatch):
         ({22, 33}, [[17, 18, 22, 24, 30, 33, 36, 38]]),
     ]:
         shots = reader.read(TIMES, corrected)
-        assert [[scene.position for scene in shot.scenes if scene.image is not None] for shot in shots] == keys
-        for shot, fresh in zip(shots, ShotReader(lambda _: FRAMES).read(TIMES, corrected), strict=True):
-            np.testing.assert_equal(shot.keys, fresh.keys)
+        assert [[frame.position for frame in shot if frame.read_input] for shot in shots] == keys
+        fresh = ShotReader(lambda _: FRAMES)
+        for shot, same in zip(shots, fresh.read(TIMES, corrected), strict=True):
+            np.testing.assert_equal(reader.add_features(shot, corrected).keys, fresh.add_features(same, corrected).keys)
 
 
 def test_a_further_correction_reads_only_its_frame():

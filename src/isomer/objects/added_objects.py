@@ -21,7 +21,7 @@ from isomer.objects.click_regions import find_regions
 from isomer.objects.close_up import Mask, touched_regions
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.mask_corrector import Probability
-from isomer.objects.shot_frames import FLOW_SIDE, Scene
+from isomer.objects.shot_frames import FLOW_SIDE, ShotFrame
 from isomer.objects.tracked_object import EditedMaps
 from isomer.spool import probability_to_uint8
 
@@ -58,10 +58,10 @@ class AddedObject:
         mask: Mask of the object there, of any size.
     """
 
-    def __init__(self, shot: Sequence[Scene], keys: Mapping[int, Keys], position: int, mask: Mask) -> None:
+    def __init__(self, shot: Sequence[ShotFrame], keys: Mapping[int, Keys], position: int, mask: Mask) -> None:
         self._shot, self._keys, self._start = shot, keys, position - shot[0].position
         self._matcher = KeyFrameMatcher(2 * FLOW_SIDE)
-        self._gray = self._matcher.gray(shot[self._start].frame)
+        self._gray = self._matcher.gray(shot[self._start].to_frame())
         self._map = resize_map(mask.astype(np.float32), *self._gray.shape)
         self._appearance = ChangeModel(_PENALTY)
         self._appearance.add(position, keys[position], np.full_like(self._map, 0.5), self._map)
@@ -78,9 +78,9 @@ class AddedObject:
     ) -> None:
         """Add the object to the maps and the labels of the other frames; objects that are there keep their pixels."""
         others = sorted({*object_ids(labels[self._shot[self._start].position])} - {object_id})
-        for scenes in self._shot[self._start + 1 :], self._shot[: self._start][::-1]:
-            for position, probability in self._follow(scenes, labels, others):
-                report(abs(position - scenes[0].position) + 1, len(scenes))
+        for frames in self._shot[self._start + 1 :], self._shot[: self._start][::-1]:
+            for position, probability in self._follow(frames, labels, others):
+                report(abs(position - frames[0].position) + 1, len(frames))
                 ids, values = labels[position], maps[position]
                 mask = resize_map(probability, *ids.shape) >= threshold
                 is_free = (ids == 0) | (ids == object_id)
@@ -89,11 +89,13 @@ class AddedObject:
                     maps[position] = np.maximum(values, probability_to_uint8(resize_map(probability, *values.shape)))
 
     def _follow(
-        self, scenes: Sequence[Scene], labels: EditedMaps, others: list[int]
+        self, frames: Sequence[ShotFrame], labels: EditedMaps, others: list[int]
     ) -> Iterator[tuple[int, Probability]]:
         """Yield the maps of the frames in which the object is visible; it is none of the objects `others`."""
         probability, gray = self._map, self._gray
-        for position, frame, image in scenes:
+        for stored in frames:
+            position, frame = stored.position, stored.to_frame()
+            image = stored.read_input() if stored.read_input else None
             previous, gray = gray, self._matcher.gray(frame)
             if image is None and probability.max() < 0.5:
                 continue

@@ -124,7 +124,7 @@ def touched_regions(mask: Mask, by: Mask) -> Mask:
     count, labels = cv2.connectedComponents(mask.view(np.uint8))
     is_touched = np.zeros(count, bool)
     is_touched[labels[mask & by]] = True
-    return is_touched.take(labels)
+    return is_touched.take(np.asarray(labels, np.intp))
 
 
 def box_points(x: float, y: float, width: float, height: float) -> list[PromptPoint]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import warnings
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
@@ -10,6 +11,7 @@ from typing import Any
 
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
+from isomer.media.labels import object_ids
 from isomer.objects.fading_corrections import REACH as FADING_REACH
 from isomer.objects.fading_corrections import apply_fading_corrections
 from isomer.objects.redrawn_shots import ShotRedrawer
@@ -151,7 +153,15 @@ def apply_corrections(
 
 def _update(before: VideoObjects, objects: Iterable[TrackedObject], labels: EditedMaps) -> VideoObjects:
     """Return the objects that remain in changed labels."""
-    updated = (update_object(obj, before.frame_times, before.labels, labels, sorted(labels.edited)) for obj in objects)
+    changed: defaultdict[int, list[int]] = defaultdict(list)  # positions by object ID
+    for position in sorted(labels.edited):
+        old, new = before.labels[position], labels[position]
+        for object_id in {*object_ids(old[old != new]), *object_ids(new[old != new])}:
+            changed[object_id].append(position)
+    updated = (
+        update_object(obj, before.frame_times, before.labels, labels, changed[obj.id]) if obj.id in changed else obj
+        for obj in objects
+    )
     return VideoObjects([obj for obj in updated if obj is not None], before.frame_times, labels)
 
 

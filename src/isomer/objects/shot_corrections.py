@@ -30,7 +30,7 @@ from isomer.objects.close_up import Mask
 from isomer.objects.label_memory import LabelMemory
 from isomer.objects.mask_corrector import Clicks, FrameFeatures, Probability, load_corrector
 from isomer.objects.region_changes import remove_remainders, remove_whole_regions
-from isomer.objects.shot_frames import FLOW_SIDE, Scene, Shot
+from isomer.objects.shot_frames import FLOW_SIDE, Shot, ShotFrame
 from isomer.objects.tracked_object import EditedMaps, MapSequence
 from isomer.prefetch import prefetch
 from isomer.spool import probability_from_uint8, probability_to_uint8
@@ -53,7 +53,7 @@ class FrameMasks(NamedTuple):
 class _KeyFrame(NamedTuple):
     """A key frame with its changes, on the grid of the network."""
 
-    scene: Scene
+    frame: ShotFrame
     change: NDArray[np.float32]  # change of the logits, float32 [h, w]
     labels: LabelMap  # object IDs, uint8 [h, w]
     is_relabeled: NDArray[np.bool_]  # pixels whose object has another ID than before, bool [h, w]
@@ -89,9 +89,6 @@ class ShotCorrector:
             regions, areas = find_regions(original.probability >= self._threshold, original.labels)
             if areas.any():
                 self._main_objects.append(_mean_features(keys, regions == areas.argmax()))
-
-    def __contains__(self, position: int) -> bool:
-        return self._shot[0].position <= position <= self._shot[-1].position
 
     def correct(self, position: int, correction: Correction, new_id: int) -> list[int]:
         """Apply a correction to its frame, and return the IDs of the objects there; a new one gets `new_id`."""
@@ -140,13 +137,13 @@ class ShotCorrector:
     def _predict_intervals(self) -> Iterator[dict[int, tuple[NDArray[np.float32], _KeyFrame]]]:
         """Yield the changes of each key frame and of the frames before it, as `_interpolate` returns them."""
         before: _KeyFrame | None = None
-        between: list[Scene] = []
-        for scene in self._shot:
-            if scene.image is None:
-                between.append(scene)
+        between: list[ShotFrame] = []
+        for frame in self._shot:
+            if not frame.read_input:
+                between.append(frame)
                 continue
-            after = self._correct_key_frame(scene)
-            yield {scene.position: (after.change, after)} | (_interpolate(before, after, between) if before else {})
+            after = self._correct_key_frame(frame)
+            yield {frame.position: (after.change, after)} | (_interpolate(before, after, between) if before else {})
             before, between = after, []
 
     def _read_masks(self, position: int) -> FrameMasks:
@@ -154,8 +151,8 @@ class ShotCorrector:
         values = cv2.resize(self._maps[position], self._shape[::-1], interpolation=cv2.INTER_AREA).astype(np.uint8)
         return FrameMasks(probability_from_uint8(values), resize_labels(self._labels[position], self._shape))
 
-    def _correct_key_frame(self, scene: Scene) -> _KeyFrame:
-        position = scene.position
+    def _correct_key_frame(self, frame: ShotFrame) -> _KeyFrame:
+        position = frame.position
         original = self._read_masks(position)
         if position in self._corrected:
             masks = self._corrected[position]
@@ -163,7 +160,7 @@ class ShotCorrector:
         else:
             masks, change = self._predict_masks(position, original), self._predict_change(position, original)
         is_relabeled = (original.labels != masks.labels) & (original.labels > 0) & (masks.labels > 0)
-        return _KeyFrame(scene, change, masks.labels, is_relabeled)
+        return _KeyFrame(frame, change, masks.labels, is_relabeled)
 
     def _predict_masks(self, position: int, original: FrameMasks) -> FrameMasks:
         """Return the masks of a frame as the corrections of other frames change them."""
@@ -288,17 +285,17 @@ def _judge_objects(before: LabelMap, after: LabelMap) -> dict[int, bool]:
 
 
 def _interpolate(
-    before: _KeyFrame, after: _KeyFrame, between: Sequence[Scene]
+    before: _KeyFrame, after: _KeyFrame, between: Sequence[ShotFrame]
 ) -> dict[int, tuple[NDArray[np.float32], _KeyFrame]]:
     """Return the change of the logits and the nearest key frame of the frames between two key frames, by position."""
     matcher = KeyFrameMatcher(size=2 * FLOW_SIDE)
-    grays = [matcher.gray(key.scene.frame) for key in (before, after)]
+    grays = [matcher.gray(key.frame.to_frame()) for key in (before, after)]
     count = len(between)
-    links = [matcher.between(scene.frame, n / (count + 1), *grays) for n, scene in enumerate(between, start=1)]
+    links = [matcher.between(frame.to_frame(), n / (count + 1), *grays) for n, frame in enumerate(between, start=1)]
     changes = interpolate(before.change, after.change, links)
     return {
-        scene.position: (change, before if 2 * n <= count else after)
-        for n, (scene, (_, change)) in enumerate(zip(between, changes, strict=True), start=1)
+        frame.position: (change, before if 2 * n <= count else after)
+        for n, (frame, (_, change)) in enumerate(zip(between, changes, strict=True), start=1)
     }
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 import numpy as np
@@ -15,6 +14,7 @@ from isomer.media.images.resize import resize_image
 from isomer.objects.change_model import Keys
 from isomer.objects.mask_corrector import FrameFeatures, load_corrector, resize_frame
 from isomer.objects.tracked_object import FrameTime
+from isomer.spool import Spool
 
 REACH = 600
 """Maximum distance in frames from a correction to a frame that it changes, which limits memory and time."""
@@ -23,18 +23,22 @@ FLOW_SIDE = 192
 _KEY_INTERVAL = 6  # maximum distance in frames between two key frames
 
 
-class Scene(NamedTuple):
-    """A frame of a shot."""
+class ShotFrame(NamedTuple):
+    """A frame of a shot; its images are in a temporary file."""
 
     position: int  # position of the frame in the video
-    frame: Frame  # the frame with a small image, for the optical flow
-    image: NDArray[np.uint8] | None  # input of the network on key frames, else None
+    read_small: Callable[[], NDArray[np.uint8]]  # reads the image for the optical flow
+    read_input: Callable[[], NDArray[np.uint8]] | None  # reads the input of the network; only key frames have one
+
+    def to_frame(self) -> Frame:
+        """Return a frame with the small image."""
+        return Frame(self.position, self.read_small(), 0.0, "")
 
 
 class Shot(NamedTuple):
     """The frames of a shot; the first, the last and the corrected ones are key frames."""
 
-    scenes: list[Scene]
+    frames: list[ShotFrame]
     keys: dict[int, Keys]  # of the key frames, by position
     features: dict[int, FrameFeatures]  # of the corrected frames
 
@@ -54,15 +58,17 @@ class ShotReader:
 
     def __init__(self, read_frames: Callable[[Collection[int]], Iterable[Frame]]) -> None:
         self.read_frames = read_frames
-        self._scenes: dict[int, Scene] = {}
-        self._keys: dict[int, Keys] = {}
+        self._images = Spool(np.uint8, compress=False)  # in memory they would take 400 MB for each correction
+        self._stored_keys = Spool(np.float32, compress=False)
+        self._frames: dict[int, ShotFrame] = {}
+        self._read_keys: dict[int, Callable[[], Keys]] = {}
         self._features: dict[int, FrameFeatures] = {}  # of corrected frames
         self._cuts: set[int] = set()  # positions of the frames after them
 
-    def read(self, times: Sequence[FrameTime], corrected: Collection[int]) -> list[Shot]:
-        """Return the shots with the frames at some positions, as far as corrections reach."""
+    def read(self, times: Sequence[FrameTime], corrected: Collection[int]) -> list[list[ShotFrame]]:
+        """Return the frames of the shots with some positions, as far as corrections reach."""
         affected = set(find_affected_frames(corrected, len(times)))
-        for kept, needed in (self._scenes, affected), (self._keys, affected), (self._features, corrected):
+        for kept, needed in (self._frames, affected), (self._features, corrected):
             for position in kept.keys() - needed:
                 del kept[position]
 
@@ -77,19 +83,30 @@ class ShotReader:
                 or starts_shot(position + 1)
             )
 
-        missing = affected.intersection(find_affected_frames(affected - self._scenes.keys(), len(times), reach=1))
-        missing |= {position for position, _, image in self._scenes.values() if image is None and is_key(position)}
+        missing = affected.intersection(find_affected_frames(affected - self._frames.keys(), len(times), reach=1))
+        missing |= {position for position, frame in self._frames.items() if not frame.read_input and is_key(position)}
         if missing:
-            self._scenes |= {
-                position: Scene(position, _shrink(frame), resize_frame(frame.image) if is_key(position) else None)
+            self._frames |= {
+                position: self._store(position, frame.image, is_key(position))
                 for position, frame in self._read_with_cuts(times, missing)
             }
-        runs: list[list[Scene]] = []
-        for position, scene in sorted(self._scenes.items()):
+        shots: list[list[ShotFrame]] = []
+        for position, frame in sorted(self._frames.items()):
             if starts_shot(position):
-                runs.append([])
-            runs[-1].append(scene if is_key(position) else scene._replace(image=None))
-        return [self._add_features(run, corrected) for run in runs if any(scene.position in corrected for scene in run)]
+                shots.append([])
+            shots[-1].append(frame if is_key(position) else frame._replace(read_input=None))
+        return [shot for shot in shots if any(frame.position in corrected for frame in shot)]
+
+    def add_features(self, frames: list[ShotFrame], corrected: Collection[int]) -> Shot:
+        """Return a shot of `read` with the features of its key frames."""
+        inputs = {frame.position: frame.read_input for frame in frames if frame.read_input}
+        for position, read_input in inputs.items():
+            if position not in (self._features if position in corrected else self._read_keys):
+                features = load_corrector().read_frame(read_input())
+                self._read_keys[position] = self._stored_keys.append(features.keys)
+                if position in corrected:
+                    self._features[position] = features
+        return Shot(frames, {position: self._read_keys[position]() for position in inputs}, self._features)
 
     def _read_with_cuts(self, times: Sequence[FrameTime], wanted: set[int]) -> Iterator[tuple[int, Frame]]:
         """Yield frames with their positions, each once it is known whether a cut follows."""
@@ -104,19 +121,8 @@ class ShotReader:
             shot, position, frame = following
         yield position, frame
 
-    def _add_features(self, scenes: list[Scene], corrected: Collection[int]) -> Shot:
-        images = {position: image for position, _, image in scenes if image is not None}
-        for position, image in images.items():
-            if position not in (self._features if position in corrected else self._keys):
-                features = load_corrector().read_frame(image)
-                self._keys[position] = features.keys.copy()
-                if position in corrected:
-                    self._features[position] = features
-        return Shot(scenes, {position: self._keys[position] for position in images}, self._features)
-
-
-def _shrink(frame: Frame) -> Frame:
-    height, width = frame.image.shape[:2]
-    scale = min(FLOW_SIDE / min(height, width), 1)
-    image = resize_image(frame.image, (round(width * scale), round(height * scale)))
-    return replace(frame, image=image, load_image16=None)
+    def _store(self, position: int, image: NDArray[np.uint8], is_key: bool) -> ShotFrame:
+        height, width = image.shape[:2]
+        scale = min(FLOW_SIDE / min(height, width), 1)
+        read_small = self._images.append(resize_image(image, (round(width * scale), round(height * scale))))
+        return ShotFrame(position, read_small, self._images.append(resize_frame(image)) if is_key else None)

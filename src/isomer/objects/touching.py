@@ -45,6 +45,9 @@ class ObjectState:
     frames_hidden: int = 0  # frames since the object was last visible
     frames_apart: int = 0  # frames for which the object has consisted of several regions
 
+    def __post_init__(self) -> None:
+        self.track = self.tracklet  # unlike the object's ID, it is never used again for another object
+
     def measure_motion(self, flow: Flow) -> None:
         """Update the motion from the flow to the previous frame at the visible pixels, float32 [N, 2]."""
         if len(flow) and len(flow) >= _MIN_VISIBLE * self.silhouette.sum():

@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.media.images.files import decode_gray, encode_image
 from isomer.media.labels import object_ids
 
 
@@ -50,7 +51,7 @@ class EditedMaps(MapSequence):
     """Maps of the frames of a video with changes, which are stored separately."""
 
     def __init__(self, maps: MapSequence) -> None:
-        self.edited: dict[int, NDArray[np.uint8]] = {}
+        self.edited: dict[int, bytes] = {}  # PNG files, which take a tenth of the memory
         if isinstance(maps, EditedMaps):
             self.edited |= maps.edited
             maps = maps._maps
@@ -60,10 +61,10 @@ class EditedMaps(MapSequence):
         return len(self._maps)
 
     def __getitem__(self, position: int, /) -> NDArray[np.uint8]:
-        return self.edited[position] if position in self.edited else self._maps[position]
+        return decode_gray(self.edited[position], "map") if position in self.edited else self._maps[position]
 
     def __setitem__(self, position: int, values: NDArray[np.uint8]) -> None:
-        self.edited[position] = values
+        self.edited[position] = encode_image(values)
 
 
 _KEYS = {"id": "number", "best_frame": "clearest"}  # keys in files that are not the names of the fields

@@ -17,9 +17,10 @@ from __future__ import annotations
 
 from array import array
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import reduce
+from itertools import chain
 from typing import NamedTuple, TypeVar
 
 import cv2
@@ -48,12 +49,12 @@ _COLOR_WEIGHT = 10.0  # difference in score between lacking no color and lacking
 _MAX_FREQUENCY_RATIO = 3  # a color may be so many times as frequent in a part as in the whole
 _FULL_WEIGHT_AREA = 0.025  # area over all frames, as a fraction of a frame, for the full score
 _OTHER_TIME_LIMITS = (-1.0, 3.0)  # of the score
-_SAME_ID_SCORE = 2.0  # added if the tracker gave both the same ID
+_SAME_TRACK_SCORE = 2.0  # added if the tracker took both for the same object
 
 _PERCENTILE = 90  # of sizes and gaps over the frames: some frames are wrong
 _MIN_AREA = 0.01  # area of an object over all frames, as a fraction of a frame; smaller groups join another or none
 _MIN_JOIN_SCORE = -3.0  # score that a small group needs to join another one
-_MAX_COMPARED = 600  # the largest tracklets are compared; the time grows with the square of their number
+_MAX_COMPARED = 600  # the largest tracklets are compared with each other, the rest only with their groups
 
 # Columns of `Tracklet.places`: area and sums of x and y of all pixels; then left, top, -right and -bottom, so that the
 # box of a group has the minimum of each.
@@ -67,7 +68,7 @@ _Gaps = tuple["array[int]", "array[float]"]  # frames in which two tracklets are
 class Tracklet:
     """An unbroken piece of an object's track."""
 
-    id: int  # object ID from the tracker
+    track: int  # see `ObjectState.track`
     # positions of the frames in which the tracklet is visible
     frames: array[int] = field(default_factory=lambda: array("l"))
     # area and position in each of these frames, `_COLUMNS` numbers
@@ -105,7 +106,7 @@ class Tracklets:
         for object_id in object_ids(labels):
             mask = labels == object_id
             tracklet_id, is_alone = states[object_id].tracklet, states[object_id].is_alone
-            tracklet = self._tracklets.setdefault(tracklet_id, Tracklet(object_id))
+            tracklet = self._tracklets.setdefault(tracklet_id, Tracklet(states[object_id].track))
             tracklet.frames.append(self._frame)
             tracklet.places.extend(_measure_place(mask.view(np.uint8)))
             tracklet.alone.append(is_alone)
@@ -131,14 +132,9 @@ class Tracklets:
         by_size = sorted(self._tracklets, key=lambda tracklet: -sum(self._tracklets[tracklet].areas))
         compared = [self._create_group(tracklet) for tracklet in sorted(by_size[:_MAX_COMPARED])]
         groups = merge_greedily(compared, _score, _merge)
-        groups += [self._create_group(tracklet) for tracklet in sorted(by_size[_MAX_COMPARED:])]
         large = [group for group in groups if group.area >= _MIN_AREA]
-        objects = [list(group.tracklets) for group in large]
-        for group in groups:
-            if group.area < _MIN_AREA and large:
-                scores = [_score(other, group) for other in large]
-                if max(scores) >= _MIN_JOIN_SCORE:
-                    objects[int(np.argmax(scores))].extend(group.tracklets)
+        small = [group for group in groups if group.area < _MIN_AREA]
+        objects = self._join(large, chain(map(self._create_group, by_size[_MAX_COMPARED:]), small))
 
         def order(tracklets: list[int]) -> tuple[int, int]:
             return min(
@@ -146,6 +142,24 @@ class Tracklets:
             )
 
         return sorted(objects, key=order)
+
+    def _join(self, large: list[_Group], others: Iterable[_Group]) -> list[list[int]]:
+        """Return the tracklet IDs of the objects, after each other group has joined the large one that fits best."""
+        objects = [list(group.tracklets) for group in large]
+        joined: dict[int, int] = {}  # index of the object, by ID of a large tracklet that its group lacks
+        for group in others:
+            is_large = group.area >= _MIN_AREA
+            scores = [_score(other, group) for other in large[:_MAX_COMPARED]]
+            for neighbor in group.gaps.keys() & joined.keys():  # two that look alike may be visible together
+                scores[joined[neighbor]] = min(scores[joined[neighbor]], _score(self._create_group(neighbor), group))
+            if scores and max(scores) >= (0 if is_large else _MIN_JOIN_SCORE):
+                best = int(np.argmax(scores))
+                objects[best].extend(group.tracklets)
+                joined |= dict.fromkeys(group.tracklets if is_large else (), best)
+            elif is_large:
+                large.append(group)
+                objects.append(list(group.tracklets))
+        return objects
 
     def _create_group(self, tracklet_id: int) -> _Group:
         """Return a group of one tracklet."""
@@ -157,7 +171,7 @@ class Tracklets:
         }
         area = float(places.values[:, 0].sum()) / self._frame_area
         colors = tracklet.alone_colors, tracklet.touching_colors
-        return _Group((tracklet_id,), frozenset({tracklet.id}), area, places, gaps, *colors)
+        return _Group((tracklet_id,), frozenset({tracklet.track}), area, places, gaps, *colors)
 
 
 class _Series(NamedTuple):
@@ -187,7 +201,7 @@ class _Group:
     """Tracklets that are the same object."""
 
     tracklets: tuple[int, ...]  # IDs of the tracklets
-    object_ids: frozenset[int]  # IDs that the tracker gave them
+    tracks: frozenset[int]  # those of which they are pieces
     area: float  # area over all frames, as a fraction of a frame
     places: _Series  # area and position in each frame, see `Tracklet.places`
     gaps: dict[int, _Series]  # pixels to other tracklets in common frames, by tracklet ID
@@ -235,7 +249,7 @@ def _merge(first: _Group, second: _Group) -> _Group:
             gaps[tracklet] = gaps[tracklet].merge(gap, 0) if tracklet in gaps else gap
     return _Group(
         tracklets=tracklets,
-        object_ids=first.object_ids | second.object_ids,
+        tracks=first.tracks | second.tracks,
         area=first.area + second.area,
         places=first.places.merge(second.places, _SUM_COLUMNS),
         gaps=gaps,
@@ -250,8 +264,8 @@ def _score(first: _Group, second: _Group) -> float:
     many, few = (first, second) if len(first.tracklets) > len(second.tracklets) else (second, first)
     gap_series = [many.gaps[tracklet] for tracklet in few.tracklets if tracklet in many.gaps]
     if not gap_series:
-        has_same_id = bool(first.object_ids & second.object_ids)
-        return float(np.clip(color_score, *_OTHER_TIME_LIMITS)) + _SAME_ID_SCORE * has_same_id
+        has_same_track = bool(first.tracks & second.tracks)
+        return float(np.clip(color_score, *_OTHER_TIME_LIMITS)) + _SAME_TRACK_SCORE * has_same_track
     gaps = reduce(lambda merged, series: merged.merge(series, 0), gap_series)
     size = max(first.size, second.size)
     is_touching = gaps.values.min() <= _TOUCHING

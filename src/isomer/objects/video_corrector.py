@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import groupby
 from operator import itemgetter
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from isomer.objects.close_up import Mask
 from isomer.objects.shot_corrections import ShotCorrector
@@ -15,6 +16,16 @@ from isomer.objects.video_objects import VideoObjects
 
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction
+
+
+class _Step(NamedTuple):
+    """A frame that was just corrected."""
+
+    done: int  # number of corrections so far
+    shot: ShotCorrector
+    position: int
+    added: dict[int, Mask]  # objects to follow, by ID
+    ends_shot: bool  # whether no later correction is in the shot
 
 
 class VideoCorrector:
@@ -29,34 +40,43 @@ class VideoCorrector:
         threshold: float,
     ) -> None:
         self._times, self._corrections = objects.frame_times, corrections
-        shots = reader.read(self._times, {position for position, _ in corrections})
-        self._shots = [ShotCorrector(shot, maps, objects.labels, threshold) for shot in shots]
+        self._reader, self._corrected = reader, {position for position, _ in corrections}
+        self._create_corrector = partial(ShotCorrector, maps=maps, labels=objects.labels, threshold=threshold)
         self.objects = {obj.id: obj for obj in objects.objects}  # with the added ones
 
     def write_shots(self, maps: EditedMaps, labels: EditedMaps, report: Callable[[int, int], object]) -> None:
         """Write the masks of all frames that the corrections change."""
-        for _, shot, position, added in self._correct_frames():
-            if added:
-                shot.follow_added_objects(position, added, report)
-        for shot in self._shots:
-            shot.write(maps, labels, report)
+        for step in self._correct_frames():
+            if step.added:
+                step.shot.follow_added_objects(step.position, step.added, report)
+            if step.ends_shot:
+                step.shot.write(maps, labels, report)
 
     def write_last_frame(self, maps: EditedMaps, labels: EditedMaps) -> int:
         """Write only the last corrected frame, or the first with an added object; return the number of corrections."""
-        for count, shot, position, added in self._correct_frames():
+        for count, shot, position, added, _ in self._correct_frames():
             if added or count == len(self._corrections):
                 maps[position], labels[position] = shot.read_corrected_frame(position)
                 return count
         return 0
 
-    def _correct_frames(self) -> Iterator[tuple[int, ShotCorrector, int, dict[int, Mask]]]:
-        """After each frame, yield the number of corrections so far, its shot, its position and objects to follow."""
+    def _correct_frames(self) -> Iterator[_Step]:
+        """Correct frame after frame. A shot is in memory only from its first correction to its last."""
+        shots = self._reader.read(self._times, self._corrected)
+        shot_indices = {frame.position: index for index, frames in enumerate(shots) for frame in frames}
+        ends = {shot_indices[position]: count for count, (position, _) in enumerate(self._corrections, 1)}
+        unfinished: dict[int, ShotCorrector] = {}
         count = 0
         for position, run in groupby(self._corrections, itemgetter(0)):
-            shot, follows = next(shot for shot in self._shots if position in shot), False
+            index = shot_indices[position]
+            if index not in unfinished:
+                unfinished[index] = self._create_corrector(self._reader.add_features(shots[index], self._corrected))
+            shot, follows = unfinished[index], False
             for _, correction in run:
                 count += 1
                 follows |= correction.follows and correction.may_add
                 for object_id in shot.correct(position, correction, next_id(self.objects)):
                     self.objects.setdefault(object_id, add_object(object_id, self._times[position]))
-            yield count, shot, position, shot.find_added_objects(position) if follows else {}
+            if ends_shot := count == ends[index]:
+                del unfinished[index]
+            yield _Step(count, shot, position, shot.find_added_objects(position) if follows else {}, ends_shot)

@@ -6,6 +6,7 @@ at a small size.
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
@@ -16,7 +17,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
-from isomer.media import Frame, SegmentedFrame
+from isomer.media import Frame, LabelMap, SegmentedFrame
 from isomer.objects.color_histogram import quantize_colors
 from isomer.objects.tracked_object import FrameTime, LazyMaps, TrackedObject, describe_object
 from isomer.objects.tracker import ObjectTracker
@@ -26,17 +27,17 @@ from isomer.options import VideoOptions
 from isomer.spool import Spool
 
 _MAX_OBJECTS = 255
-_MAX_TRACKLETS = 2**16
 
 
 class VideoTracker:
-    """Tracks the objects of a video, frame by frame; a context manager that deletes its temporary file."""
+    """Tracks the objects of a video, frame by frame; a context manager that deletes its temporary files."""
 
     def __init__(self, threshold: float = VideoOptions.threshold) -> None:
         self._threshold = threshold
         self._tracker = ObjectTracker()
         self._tracklets = Tracklets()
-        self._labels = Spool(np.uint16)  # tracklet IDs of every frame
+        self._labels = Spool(np.uint8)  # with the IDs of the tracker
+        self._tracklet_ids = Spool(np.uint32)  # of every frame, by those IDs
         self._frame_times: list[FrameTime] = []
 
     def __enter__(self) -> VideoTracker:
@@ -44,6 +45,7 @@ class VideoTracker:
 
     def __exit__(self, *error: Any) -> None:
         self._labels.__exit__(*error)
+        self._tracklet_ids.__exit__(*error)
 
     def track(self, frames: Iterable[tuple[SegmentedFrame, Flow | None]]) -> VideoObjects:
         """Track the objects through all frames, each with the flow to the one before, None at the start of a shot."""
@@ -57,10 +59,11 @@ class VideoTracker:
         small = cv2.resize(probability, (width, height), interpolation=cv2.INTER_AREA)
         labels = self._tracker.step((small >= self._threshold).view(np.uint8), flow, frame.image)
         self._tracklets.add(labels, self._tracker.objects, quantize_colors(frame.image, (height, width)))
-        tracklets = np.zeros(256, np.uint16)  # by object ID
+        tracklets = np.zeros(256, np.uint32)  # by object ID
         for object_id, state in self._tracker.objects.items():
-            tracklets[object_id] = state.tracklet if state.tracklet < _MAX_TRACKLETS else 0
-        self._labels.append(tracklets[labels])
+            tracklets[object_id] = state.tracklet
+        self._labels.append(labels)
+        self._tracklet_ids.append(tracklets)
         self._frame_times.append(FrameTime(frame.index, frame.time))
 
     def objects(self) -> VideoObjects:
@@ -68,14 +71,20 @@ class VideoTracker:
         groups = self._tracklets.objects()
         areas = [sum(sum(self._tracklets[tracklet].areas) for tracklet in group) for group in groups]
         largest = np.argsort(np.negative(areas), kind="stable")[:_MAX_OBJECTS]
-        object_ids = np.zeros(_MAX_TRACKLETS, np.uint8)
-        objects = []
-        for object_id, group_index in enumerate(sorted(largest.tolist()), start=1):
-            group = [tracklet for tracklet in groups[group_index] if tracklet < _MAX_TRACKLETS]
-            object_ids[group] = object_id
-            objects.append(self._describe(object_id, group))
-        labels = LazyMaps(len(self._labels), lambda position: object_ids[self._labels[position]])
-        return VideoObjects(objects, self._frame_times, labels)
+        if len(groups) > _MAX_OBJECTS:
+            warnings.warn(
+                f"{len(groups)} objects, but only the largest {_MAX_OBJECTS} get IDs; choose a part (start, end)",
+                stacklevel=2,
+            )
+        kept = dict(enumerate((groups[index] for index in sorted(largest)), start=1))
+        object_ids = {tracklet: object_id for object_id, group in kept.items() for tracklet in group}
+
+        def read_labels(position: int) -> LabelMap:
+            table = [object_ids.get(tracklet, 0) for tracklet in self._tracklet_ids[position].tolist()]
+            return np.array(table, np.uint8).take(self._labels[position])
+
+        objects = [self._describe(object_id, group) for object_id, group in kept.items()]
+        return VideoObjects(objects, self._frame_times, LazyMaps(len(self._labels), read_labels))
 
     def _describe(self, object_id: int, tracklets: Sequence[int]) -> TrackedObject:
         """Return the object that consists of these tracklets."""
@@ -87,7 +96,7 @@ class VideoTracker:
                 if not is_alone:
                     touching.add(position)
         best = max(areas, key=lambda position: (position not in touching, areas[position], -position))
-        labels = self._labels[best]
+        labels = self._tracklet_ids[best][self._labels[best]]
         total = sum(areas.values()) / labels.size
         return describe_object(object_id, areas, total, self._frame_times, best, np.isin(labels, tracklets))
 

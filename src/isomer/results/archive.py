@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.files import atomic_path
 from isomer.media.images.files import decode_gray, encode_image
-from isomer.objects.tracked_object import LazyMaps, MapSequence, TrackedObject
+from isomer.objects.tracked_object import EditedMaps, LazyMaps, MapSequence, TrackedObject
 
 Kind = Literal["maps", "objects"]
 
@@ -54,10 +54,17 @@ def store_maps(archive: zipfile.ZipFile, kind: Kind, maps: Iterable[tuple[int, N
         archive.writestr(_entry_name(kind, position), encode_image(values))
 
 
-def read_stored_maps(archive: zipfile.ZipFile, kind: Kind) -> dict[int, NDArray[np.uint8]]:
-    """Read the arrays of a zip that has those of some frames only; return them by position of the frame."""
-    names = [name for name in archive.namelist() if name.startswith(f"{kind}/")]
-    return {int(Path(name).stem): decode_gray(archive.read(name), name) for name in names}
+def store_edits(archive: zipfile.ZipFile, kind: Kind, maps: MapSequence) -> None:
+    """Store the arrays that were changed."""
+    for position, data in EditedMaps(maps).edited.items():
+        archive.writestr(_entry_name(kind, position), data)
+
+
+def read_edits(archive: zipfile.ZipFile, kind: Kind, original: MapSequence) -> EditedMaps:
+    """Return arrays with the changes of `store_edits`."""
+    maps = EditedMaps(original)
+    maps.edited = {int(Path(name).stem): archive.read(name) for name in archive.namelist() if name.startswith(kind)}
+    return maps
 
 
 def store_objects(archive: zipfile.ZipFile, objects: Iterable[TrackedObject]) -> None:

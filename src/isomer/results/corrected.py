@@ -17,7 +17,7 @@ from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import EditedMaps, MapSequence
 from isomer.objects.video_corrector import VideoCorrector
 from isomer.objects.video_objects import VideoObjects
-from isomer.results.archive import create_archive, read_objects, read_stored_maps, store_maps, store_objects
+from isomer.results.archive import create_archive, read_edits, read_objects, store_edits, store_objects
 
 
 @dataclass(frozen=True)
@@ -70,9 +70,8 @@ class CorrectionCache:
         return self.apply(corrections, store=True)
 
     def _read(self, path: Path | io.BytesIO) -> tuple[EditedMaps, VideoObjects]:
-        maps, labels = EditedMaps(self.maps), EditedMaps(self.objects.labels)
         with zipfile.ZipFile(path) as archive:
-            maps.edited, labels.edited = read_stored_maps(archive, "maps"), read_stored_maps(archive, "objects")
+            maps, labels = read_edits(archive, "maps", self.maps), read_edits(archive, "objects", self.objects.labels)
             return maps, VideoObjects(read_objects(archive), self.objects.frame_times, labels)
 
 
@@ -88,8 +87,8 @@ def include_in_project(
 
 
 def _store(archive: zipfile.ZipFile, maps: EditedMaps, objects: VideoObjects) -> None:
-    store_maps(archive, "maps", maps.edited.items())
-    store_maps(archive, "objects", EditedMaps(objects.labels).edited.items())
+    store_edits(archive, "maps", maps)
+    store_edits(archive, "objects", objects.labels)
     store_objects(archive, objects.objects)
 
 

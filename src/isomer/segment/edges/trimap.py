@@ -80,7 +80,7 @@ def _remove_small_regions(probability: Plane) -> Plane:
         is_small = stats[:, cv2.CC_STAT_AREA] < MIN_REGION * probability.size
         is_small[0] = False
         if is_small.any():
-            result[is_small.take(regions)] = replacement
+            result[is_small[regions]] = replacement
     return result
 
 
