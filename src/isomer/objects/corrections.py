@@ -33,7 +33,7 @@ class Correction:
         remove: Points off the object.
         box: Box around the whole object as (x, y, width, height), fractions of the frame.
         mask: Mask of the object, run lengths as in COCO: {"size": [h, w], "counts": ...}.
-        object_id: ID of the object to correct; None for the nearest.
+        object_id: ID of the object to correct; None for the one that it touches, or a new one.
         holds: Whether the correction holds through the shot. Those of versions up to 0.2 fade within a dozen frames.
         redraw: Whether SAM 2 then redraws the object in the whole shot, from all corrections so far. That is more
             accurate, and takes about a minute per 100 frames on two cores.

@@ -51,7 +51,7 @@ class EditedMaps(MapSequence):
     """Maps of the frames of a video with changes, which are stored separately."""
 
     def __init__(self, maps: MapSequence) -> None:
-        self.edited: dict[int, bytes] = {}  # PNG files, which take a tenth of the memory
+        self.edited: dict[int, bytes] = {}  # PNG files, to save memory
         if isinstance(maps, EditedMaps):
             self.edited |= maps.edited
             maps = maps._maps
