@@ -23,7 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--redraw", nargs="+", default=[], metavar="T", help="then let SAM 2 redraw this shot: accurate, slow"
     )
-    parser.add_argument("--object", type=int, metavar="ID", help="object to correct (default: the nearest)")
+    parser.add_argument("--object", type=int, metavar="ID", help="object to correct (default: the one touched)")
     parser.add_argument("--undo", action="store_true", help="undo the last correction")
     add_max_pixels(parser)
     add_json_argument(parser)
