@@ -72,7 +72,7 @@ class ProjectReader:
         """
         project, threshold = self.project, self.project.options.threshold
         prefix = self._path.with_suffix(".cache") / f"{self._checksum:08x}-{threshold}"
-        reader = ShotReader(lambda positions: islice(self.frames(), max(positions) + 1))
+        reader = ShotReader(lambda positions: islice(self.frames(), max(positions, default=-1) + 1))
         is_slow = any(correction.redraw for correction in project.corrections)
         with Progress(None, "key frame", shown=progress and is_slow) as bar:
             cache = CorrectionCache(prefix, reader, self._maps, self._objects, threshold, bar.report, self._archive)

@@ -72,7 +72,8 @@ def write_result(
         warnings.simplefilter("ignore")  # the job has the warnings of its segmentation
         source = open_upload(folder, limits, audio=options.audio, image16=_needs_image16(request.kind))
         frame_bytes = count_pixel_bytes(request.kind) * source.size[0] * source.size[1]
-        quota = _FolderQuota(Path(scratch), max_bytes, frame_bytes)
+        folder_bytes = 2 * folder.stat().st_size  # the two folders that lead to `path` take space too
+        quota = _FolderQuota(Path(scratch), max_bytes - folder_bytes, frame_bytes)
         preview = _open_preview(folder / "preview.mp4")
         with JobResults(folder, source, options.threshold, preview.shots, report) as results:
             writer = _ResultWriter(request, source, results, preview, Path(scratch) / path.name)
