@@ -12,6 +12,7 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.segment.edges import refinement, stream
 from isomer.segment.edges.guided_filter import GuidedFilter, apply_fit
 from isomer.segment.edges.refinement import EdgeRefiner
+from isomer.segment.edges.trimap import sample_planes
 
 Plane = NDArray[np.float32]
 
@@ -46,16 +47,28 @@ def test_the_fit_is_that_of_least_squares_in_each_window() -> None:
     np.testing.assert_allclose(np.stack(colours.fit(values), -1), expected, atol=2e-4)
 
 
-def test_refined_edges_have_no_specks() -> None:
-    """Small regions and holes are those of the map."""
+@pytest.mark.parametrize("seed", range(6))
+def test_refined_edges_have_no_specks(seed: int) -> None:
+    """Small regions and holes are those of the map; pixels of the object are connected by their corners too."""
     disc = cv2.circle(np.zeros((240, 427), np.float32), (210, 120), 70, 1, -1)
     probability = np.asarray(cv2.GaussianBlur(disc, (0, 0), 25), np.float32)
-    refined = EdgeRefiner(noise(240, 427), probability).refined() >= 0.5
-    for side, old in ((refined, probability >= 0.5), (~refined, probability < 0.5)):
-        _, regions = cv2.connectedComponents(side.view(np.uint8), connectivity=4)
+    refined = EdgeRefiner(noise(240, 427, seed), probability).refined() >= 0.5
+    for side, old, connectivity in ((refined, probability >= 0.5, 8), (~refined, probability < 0.5, 4)):
+        _, regions = cv2.connectedComponents(side.view(np.uint8), connectivity=connectivity)
         for label in range(1, int(regions.max()) + 1):
             region = regions == label
             assert old[region].mean() >= 0.5 or region.sum() > 50
+
+
+def test_planes_are_sampled_as_if_they_were_resized_to_their_window() -> None:
+    planes = list(np.random.default_rng(0).random((5, 12, 20), np.float32))
+    window, sampled = np.s_[30:210, 50:310], np.zeros((5, 240, 320), np.float32)
+    batches = list(sample_planes(planes, window, np.arange(240 * 320), 320))
+    assert len(batches) > 1
+    for pixels, values in batches:
+        sampled.reshape(5, -1)[:, pixels] = values
+    for plane, result in zip(planes, sampled, strict=True):
+        np.testing.assert_allclose(result[window], cv2.resize(plane, (260, 180)), atol=0.03)  # OpenCV 4: 1/32 cell
 
 
 def test_a_function_of_colour_is_its_own_fit() -> None:

@@ -9,9 +9,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.options import Window
 from isomer.segment.edges.guided_filter import GuidedFilter, Plane, apply_fit, color_planes
-from isomer.segment.edges.trimap import MIN_REGION, find_unknown_region, upsample_planes
+from isomer.segment.edges.trimap import MIN_REGION, UnknownRegion, find_unknown_region, sample_planes
 
 _NOISE = 1e-6
 """Variance of colors that is noise: 0.25 squared gray levels."""
@@ -29,6 +28,9 @@ class _Settings(NamedTuple):
     """Settings of the alpha estimation.
 
     Attributes:
+        diagonal: Diagonal of the coarse grid in cells; that of a frame of 854x480 has 980 pixels.
+        is_averaged: Whether a cell has the mean color of its pixels. Means of large cells vary less than the pixels to
+            which the fit is applied, which frays the edges of grainy images.
         radius: Radius of the windows in which alpha is a function of color, in cells of the grid.
         map_weight: Weight of the probability map in the unknown region: the smallest, and the increase where the map is
             certain.
@@ -38,6 +40,8 @@ class _Settings(NamedTuple):
         solid: Probability from which a cell is known to be the object, if its neighbors have it too.
     """
 
+    diagonal: int
+    is_averaged: bool
     radius: int
     map_weight: tuple[float, float]
     haze: float
@@ -47,8 +51,10 @@ class _Settings(NamedTuple):
 
 # Masks shall be whole: wide windows separate the sides where the map is wrong. Mattes shall have hair, and nothing else
 # that is transparent: in wide windows, clothes and limbs have colors of what is behind them.
-_REFINED = _Settings(radius=6, map_weight=(0.03, 1.2), haze=0.25, steps=3, solid=np.inf)
-_MATTE = _Settings(radius=2, map_weight=(0.03, 0.2), haze=0.15, steps=8, solid=0.95)
+_REFINED = _Settings(
+    diagonal=100, is_averaged=False, radius=3, map_weight=(0.03, 1.2), haze=0.25, steps=2, solid=np.inf
+)
+_MATTE = _Settings(diagonal=200, is_averaged=True, radius=2, map_weight=(0.03, 0.2), haze=0.15, steps=8, solid=0.95)
 
 
 class EdgeRefiner:
@@ -65,7 +71,6 @@ class EdgeRefiner:
 
     def __init__(self, image: NDArray[np.uint8], probability: Plane) -> None:
         self._image, self._probability = image, probability
-        self._unknown = find_unknown_region(image, probability, margin=2 * _REFINED.radius)
 
     def refined(self) -> Plane:
         """Return the probability map aligned with the image, float32 [H, W]; certain pixels keep their probability.
@@ -73,57 +78,60 @@ class EdgeRefiner:
         Uncertain pixels get a probability in [0.25, 0.75] that grows with alpha.
         """
         result: Plane = self._probability.copy()
-        for window, fit, weight in self._fit_alpha(_REFINED):
-            values = result[window]
-            is_uncertain = np.minimum(values, 1 - values) > _CERTAIN
-            pixels = np.flatnonzero(is_uncertain)  # taking them by index is several times as fast as by the mask
-            if not pixels.size:
-                continue
-            probability = values.take(pixels)
-            colors = [plane[0] for plane in color_planes(self._image[window].reshape(1, -1, 3).take(pixels, 1))]
-            target = 0.5 * apply_fit([plane.take(pixels) for plane in fit], colors) + 0.25
-            target = np.clip(target, np.minimum(probability, 0.25), np.maximum(probability, 0.75))
-            uncertainty = np.minimum(
-                (np.minimum(probability, 1 - probability) - np.float32(_CERTAIN))
-                * np.float32(1 / (_UNCERTAIN - _CERTAIN)),
-                1,
-            )
-            values[is_uncertain] = probability + weight.take(pixels) * uncertainty * (target - probability)
-        if self._unknown is not None:
-            window = self._unknown.window
-            _remove_specks(result[window], self._probability[window], MIN_REGION * result.size)
+        unknown = self._find_unknown(_REFINED)
+        if unknown is None:
+            return result
+        is_uncertain = (result > _CERTAIN) & (result < 1 - _CERTAIN)
+        for pixels, alpha, weight in self._estimate_alpha(unknown, _REFINED, is_uncertain):
+            probability = result.take(pixels)
+            target = np.clip(0.5 * alpha + 0.25, np.minimum(probability, 0.25), np.maximum(probability, 0.75))
+            uncertainty = (np.minimum(probability, 1 - probability) - _CERTAIN) / (_UNCERTAIN - _CERTAIN)
+            result.ravel()[pixels] = probability + weight * np.minimum(uncertainty, 1) * (target - probability)
+        _remove_specks(result[unknown.window], self._probability[unknown.window], MIN_REGION * result.size)
         return result
 
     def opacity(self) -> Plane:
         """Return alpha, float32 [H, W] in [0, 1]; it is 0 or 1 where the probability map is certain."""
-        result = np.asarray(self._probability >= 0.5, np.float32)
-        for window, fit, weight in self._fit_alpha(_MATTE):
-            values = result[window]
-            values += weight * (np.clip(apply_fit(fit, color_planes(self._image[window])), 0, 1) - values)
-        if self._unknown is not None:
-            window = self._unknown.window
-            _keep_soft_edges(result[window], (window[0].stop - window[0].start) / len(self._unknown.is_unknown))
+        result = np.ascontiguousarray(self._probability >= 0.5, np.float32)
+        unknown = self._find_unknown(_MATTE)
+        if unknown is None:
+            return result
+        window, is_near = unknown.window, np.zeros(result.shape, bool)
+        is_near[window] = cv2.resize(unknown.is_unknown * np.uint8(255), result[window].shape[::-1])
+        for pixels, alpha, weight in self._estimate_alpha(unknown, _MATTE, is_near):
+            result.ravel()[pixels] += weight * (np.clip(alpha, 0, 1) - result.take(pixels))
+        _keep_soft_edges(result[window], len(result[window]) / len(unknown.is_unknown))
         return result
 
-    def _fit_alpha(self, settings: _Settings) -> Iterator[tuple[Window, list[Plane], Plane]]:
-        """Yield alpha as functions of color, and the weight of the unknown region, by strips."""
-        if self._unknown is None:
-            return
-        probability = self._unknown.probability
-        is_unknown = self._unknown.is_unknown & (cv2.erode(probability, _NEIGHBORS) < settings.solid)
-        target = np.clip(2 * probability - np.float32(0.5), 0, 1)  # 0 at a probability of 0.25, 1 at 0.75
-        target = np.where(is_unknown, target, np.rint(target))
-        smallest, increase = settings.map_weight
-        weight = np.where(is_unknown, smallest + increase * np.square(2 * probability - 1), np.float32(1))
-        guide = GuidedFilter(self._unknown.image, settings.radius, _NOISE)
-        stretch = np.float32(1 / (1 - 2 * settings.haze))
-        alpha = _solve(guide, target, weight.astype(np.float32), settings.steps)
-        fit = [stretch * plane for plane in guide.fit(alpha)]
-        fit[-1] -= stretch * np.float32(settings.haze)
-        for window, (*planes, share) in upsample_planes(
-            [*fit, self._unknown.is_unknown.astype(np.float32)], self._unknown
-        ):
-            yield window, planes, share
+    def _find_unknown(self, settings: _Settings) -> UnknownRegion | None:
+        margin = 2 * settings.radius
+        return find_unknown_region(self._image, self._probability, settings.diagonal, margin, settings.is_averaged)
+
+    def _estimate_alpha(
+        self, unknown: UnknownRegion, settings: _Settings, is_requested: NDArray[np.bool_]
+    ) -> Iterator[tuple[NDArray[np.intp], Plane, Plane]]:
+        """Yield batches of pixels, as indices in the flattened frame, their alpha and the unknown region's weight."""
+        planes = [*_fit_alpha(unknown, settings), unknown.is_unknown.astype(np.float32)]
+        batches = sample_planes(planes, unknown.window, np.flatnonzero(is_requested), is_requested.shape[1])
+        for pixels, (*fit, weight) in batches:
+            colors = color_planes(self._image.reshape(1, -1, 3).take(pixels, 1))
+            yield pixels, apply_fit(fit, [plane[0] for plane in colors]), weight
+
+
+def _fit_alpha(unknown: UnknownRegion, settings: _Settings) -> list[Plane]:
+    """Return alpha as a function of color in each cell of the grid, as `GuidedFilter.fit` does."""
+    probability = unknown.probability
+    is_unknown = unknown.is_unknown & (cv2.erode(probability, _NEIGHBORS) < settings.solid)
+    target = np.clip(2 * probability - np.float32(0.5), 0, 1)  # 0 at a probability of 0.25, 1 at 0.75
+    target = np.where(is_unknown, target, np.rint(target))
+    smallest, increase = settings.map_weight
+    weight = np.where(is_unknown, smallest + increase * np.square(2 * probability - 1), np.float32(1))
+    guide = GuidedFilter(unknown.image, settings.radius, _NOISE)
+    stretch = np.float32(1 / (1 - 2 * settings.haze))
+    alpha = _solve(guide, target, weight.astype(np.float32), settings.steps)
+    fit = [stretch * plane for plane in guide.fit(alpha)]
+    fit[-1] -= stretch * np.float32(settings.haze)
+    return fit
 
 
 def _remove_specks(refined: Plane, probability: Plane, max_area: float) -> None:
