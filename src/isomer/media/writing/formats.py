@@ -45,7 +45,7 @@ from isomer.media.writing.rendering import (
     render_overlay,
     render_probabilities,
 )
-from isomer.media.writing.video import open_h264, open_hevc, open_prores, open_vp9
+from isomer.media.writing.video import open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments, VideoOptions
 
@@ -100,7 +100,10 @@ _MASK_RENDERERS = (render_mask, render_labels, render_probabilities, render_labe
 
 OUTPUT_FORMATS = {
     "overlay": OutputFormat(
-        render_overlay, open_h264, "_overlay.mp4", "H.264 video with the object tinted and outlined, the rest dimmed"
+        render_overlay,
+        open_quick_h264,
+        "_overlay.mp4",
+        "H.264 video with the object tinted and outlined, the rest dimmed",
     ),
     "mask": OutputFormat(
         render_mask,

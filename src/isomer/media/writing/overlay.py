@@ -12,7 +12,7 @@ from isomer.media.labels import LabelMap, object_ids
 _TINT = (0, 150, 255)  # RGB, a blue that few natural objects have
 _TINT_WEIGHT, _OUTLINE_WEIGHT = 0.42, 0.3  # weight of the object's color in its area, and in its outline beside white
 _DIM = 0.45 * np.eye(3) + 0.3 * np.array([0.299, 0.587, 0.114])  # mixes the colors of the background with their luma
-_LEVELS = np.arange(256)[:, None]
+_OUTLINE_REACH = 1 / 480  # of the outline to each side of the edge, as a fraction of the frame's shorter side
 
 
 def draw_overlay(image: NDArray[np.uint8], mask: NDArray[np.uint8]) -> NDArray[np.uint8]:
@@ -40,10 +40,13 @@ def _draw_object(
 ) -> None:
     """Draw an object of an image into an overlay."""
     left, top, width, height = cv2.boundingRect(mask)
-    box = (slice(top, top + height), slice(left, left + width))
-    tinted = np.rint(_LEVELS + (np.array(color) - _LEVELS) * _TINT_WEIGHT).astype(np.uint8)[None]
-    cv2.copyTo(cv2.LUT(image[box], tinted), mask[box], overlay[box])
-    contours, _ = cv2.findContours(mask, cv2.RETR_LIST, cv2.CHAIN_APPROX_SIMPLE)
-    outline = [round(255 + (level - 255) * _OUTLINE_WEIGHT) for level in color]
-    thickness = max(1, round(min(mask.shape) / 240))
-    cv2.drawContours(overlay, contours, -1, outline, thickness, cv2.LINE_AA)
+    if not width:
+        return
+    reach = max(1, round(min(mask.shape) * _OUTLINE_REACH))
+    box = np.s_[max(top - reach, 0) : top + height + reach, max(left - reach, 0) : left + width + reach]
+    tint = np.column_stack([(1 - _TINT_WEIGHT) * np.eye(3), _TINT_WEIGHT * np.array(color)])
+    cv2.copyTo(cv2.transform(image[box], tint), mask[box], overlay[box])
+    disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * reach + 1,) * 2)
+    outline = cv2.morphologyEx(mask[box], cv2.MORPH_GRADIENT, disc)
+    pale = np.column_stack([np.zeros((3, 3)), 255 + _OUTLINE_WEIGHT * (np.array(color) - 255)])
+    cv2.copyTo(cv2.transform(image[box], pale), outline, overlay[box])
