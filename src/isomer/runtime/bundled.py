@@ -30,6 +30,7 @@ def load_network(
     *,
     is_static: bool = True,
     precision: str = "float",
+    bfloat16: bool = False,
 ) -> NetworkFunction:
     """Load a network from `weights/`.
 
@@ -40,6 +41,7 @@ def load_network(
         threads: Number of threads; by default one per core.
         is_static: Whether to compile it for each shape of the inputs: a quarter faster, if these rarely change.
         precision: As for `isomer.runtime.create_backend`.
+        bfloat16: Whether OpenVINO may compute in it where the processor can; large Transformers take half the time.
     """
     if runtime is None:
         runtime = "onnx" if find_spec("onnxruntime") and not find_spec("openvino") else "openvino"
@@ -48,13 +50,14 @@ def load_network(
         require(what, runtime, "onnxruntime")
         return _load_in_onnxruntime(path, threads)
     require(what, runtime, "openvino")
-    return _load_in_openvino((precision == "int8" and find_int8_graph(name)) or path, threads, is_static)
+    return _load_in_openvino((precision == "int8" and find_int8_graph(name)) or path, threads, is_static, bfloat16)
 
 
-def _load_in_openvino(path: Path, threads: int | None, is_static: bool) -> NetworkFunction:
+def _load_in_openvino(path: Path, threads: int | None, is_static: bool, bfloat16: bool) -> NetworkFunction:
     from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
 
-    settings: dict[str, object] = {"INFERENCE_PRECISION_HINT": "f32"}  # with bfloat16 the flow differs by 0.1 pixels
+    bfloat16 = bfloat16 and "BF16" in core().get_property("CPU", "OPTIMIZATION_CAPABILITIES")
+    settings: dict[str, object] = {"INFERENCE_PRECISION_HINT": "bf16" if bfloat16 else "f32"}
     if threads:
         # With pinning, all processes of a pool would use the first core.
         settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}

@@ -50,16 +50,17 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Appearance
 """Function from an RGB image and its flow image, both uint8 [H, W, 3]."""
 
 
-def load_appearance_network(runtime: Runtime | None = None) -> AppearanceFunction:
+def load_appearance_network(runtime: Runtime | None = None, *, bfloat16: bool = False) -> AppearanceFunction:
     """Load the network.
 
     Args:
         runtime: Runs the network, see `load_network`.
+        bfloat16: As for `load_network`.
 
     Raises:
         MissingPackageError: The runtime is not installed.
     """
-    run = load_network("appearance", "two passes", runtime)  # created by isomer.runtime.convert_appearance
+    run = load_network("appearance", "two passes", runtime, bfloat16=bfloat16)  # see `convert_appearance`
 
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Appearance:
         [patches] = run(create_inputs(image, flow_image))

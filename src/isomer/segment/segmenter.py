@@ -86,7 +86,8 @@ class Segmenter:
         estimator = create_flow(preset.flow) if isinstance(preset.flow, str) else preset.flow
         self._inputs = InputBuilder(estimator, preset, self._backend.stride, max_step)
         self._runner = BatchRunner(self._backend, batch, preset.views)
-        self._compute_appearance = load_appearance_network() if preset.passes > 1 else None
+        is_reduced = preset.precision != "float"
+        self._compute_appearance = load_appearance_network(bfloat16=is_reduced) if preset.passes > 1 else None
         self._refiner = DetailRefiner(preset.detail, preset.precision, backend)
         self._preset = preset
         self._edges = edges
