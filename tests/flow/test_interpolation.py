@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from isomer.flow import DISFlow, select_key_frames
 from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
-from isomer.flow.warp import resize_map, warp_backward
+from isomer.flow.warp import resize_map, warp_backward, warp_flow
 from isomer.media import Frame
 from isomer.metrics import RegionSimilarity
 from isomer.segment import Segmenter
@@ -66,6 +66,14 @@ def test_moved_equals_a_loop_over_pixels() -> None:
     for row, column in np.ndindex(SHAPE):
         x, y = flow[row, column] + (column, row)
         assert found[row, column] == pytest.approx(bilinear(values, float(x), float(y)), abs=0.02)  # OpenCV: 1/32 pixel
+
+
+def test_a_flow_and_a_map_are_warped_together_as_each_alone() -> None:
+    rng = np.random.default_rng(0)
+    other, flow = rng.uniform(-9, 9, (2, *SHAPE, 2)).astype(np.float32)
+    values = rng.random(SHAPE, np.float32)
+    expected = [warp_backward(plane, flow) for plane in (*cv2.split(other), values)]
+    np.testing.assert_allclose(np.dstack(warp_flow(other, values, flow)), np.dstack(expected), atol=1e-4)
 
 
 def test_what_moves_evenly_is_where_it_should_be() -> None:

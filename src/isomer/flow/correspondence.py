@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow
-from isomer.flow.warp import warp_backward
+from isomer.flow.warp import warp_backward, warp_flow
 from isomer.media import Frame
 
 _MIN_SHORT_SIDE, _MAX_SHORT_SIDE = 192, 256
@@ -125,10 +125,10 @@ def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint
 def _invert(step: Correspondence) -> Correspondence:
     """Return the opposite correspondence of neighboring frames; estimating it takes longer and is no better."""
     opposite = -step.flow
-    return _add_confidence(warp_backward(opposite, opposite), *step.images[::-1])
+    return _add_confidence(warp_flow(opposite, step.confidence, opposite)[0], *step.images[::-1])
 
 
 def _join(rest: Correspondence, step: Correspondence) -> Correspondence:
     """Return the correspondence of a step to a frame, and of the rest of the way from there."""
-    flow, confidence = (warp_backward(values, step.flow) for values in (rest.flow, rest.confidence))
+    flow, confidence = warp_flow(rest.flow, rest.confidence, step.flow)
     return Correspondence(step.flow + flow, step.confidence * confidence, (step.images[0], rest.images[1]))

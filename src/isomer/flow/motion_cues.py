@@ -20,7 +20,7 @@ from isomer.options import Window
 CUES = 4
 """Number of channels that `compute_motion_cues` returns."""
 
-_POINTS = 20  # per side of the grid of points from which motions are estimated
+_POINTS = 12  # per side of the grid of points from which motions are estimated
 _MIN_POINTS = 8
 _CONTEXT = 16  # pixels of the surroundings, beyond half the size of the object
 _TOLERANCE = 0.7  # pixels by which the flow of a point may differ from the motion that it supports

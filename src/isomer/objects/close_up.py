@@ -122,6 +122,8 @@ def iou(one: Mask, other: Mask) -> float:
 def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
     count, labels = cv2.connectedComponents(mask.view(np.uint8))
+    if count == 2 and (mask & by).any():  # the usual case
+        return mask.copy()
     is_touched = np.zeros(count, bool)
     is_touched[labels[mask & by]] = True
     return is_touched.take(np.asarray(labels, np.intp))

@@ -24,7 +24,7 @@ from isomer.runtime.bundled import Runtime, load_network
 from isomer.runtime.machine import usable_cores
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
-_MARGIN = 0.15  # space around an object, as a fraction of its longer side
+_MARGIN = 0.1  # space around an object, as a fraction of its longer side
 _MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 _SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up

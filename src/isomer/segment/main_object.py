@@ -34,6 +34,9 @@ def _find_others(probability: Probability) -> NDArray[np.bool_]:
     sums = np.bincount(regions, probability.take(pixels), count)
     is_other = np.asarray((areas < _SMALL * areas[main]) & (sums < _CERTAIN * areas), bool)
     if is_other.any():
-        distance = cv2.distanceTransform((labels != main).view(np.uint8), cv2.DIST_L2, 3)
-        is_other[regions[distance.take(pixels) < _DISTANCE * np.sqrt(areas[main])]] = False
+        reach = _DISTANCE * np.sqrt(areas[main])
+        x, y, width, height = cv2.boundingRect((labels == main).view(np.uint8))
+        margin = round(1.05 * reach) + 1  # OpenCV's distances are up to 4.5 % too short
+        near = labels[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin]
+        is_other[near[cv2.distanceTransform((near != main).view(np.uint8), cv2.DIST_L2, 3) < reach]] = False
     return is_other

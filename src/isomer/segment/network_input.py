@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import Flow, FlowEstimator, FrameMotion, flow_to_image, select_key_frames
 from isomer.media import Frame
-from isomer.media.images.resize import network_size, resize_image
+from isomer.media.images.resize import downscale, network_size, resize_image
 from isomer.options import QualityPreset
 
 
@@ -78,7 +78,7 @@ class InputBuilder:
     def _create_input(self, motion: FrameMotion) -> NetworkInput:
         height, width = motion.frame.image.shape[:2]
         size = self.network_size(width, height)
-        image = resize_image(motion.frame.image, size)
+        image = downscale(motion.frame.image, size)
         images, flows = [image], [motion.flows[0]]
         if self._views > 1:
             forward, backward = motion.flows
