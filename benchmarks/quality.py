@@ -1,12 +1,12 @@
 """Accuracy and speed of the quality presets.
 
-    python benchmarks/quality.py speed [--footage davis-dev] [--rounds 3]
+    python benchmarks/quality.py speed [--footage davis-dev] [--rounds 3] [--format mask]
     python benchmarks/quality.py accuracy HELD_OUT davis-dev [--every 4]
 
 Accuracy is J&F with the official protocol on datasets in the DAVIS layout. Speed is that of the `isomer segment`
-command with an overlay, on a rendered 854x480 video with slow objects and on the sequences of a dataset, joined to one
-video. After each run, ffmpeg transcodes the same video (x264, superfast). Ratios are medians over these pairs; ratios
-of processor time are valid on a busy machine too.
+command with an overlay or a mask video, on a rendered 854x480 video with slow objects and on the sequences of a
+dataset, joined to one video. After each run, ffmpeg transcodes the same video (x264, superfast). Ratios are medians
+over these pairs; ratios of processor time are valid on a busy machine too.
 
 Results are saved in --results at once, by options and weights, so the same command resumes. Use another file on another
 machine.
@@ -87,8 +87,9 @@ def join_sequences(dataset: Path, path: Path) -> Path:
     return path
 
 
-def measure_speed(results: ResultFile, qualities: list[str], name: str, video: Path, rounds: int) -> None:
+def measure_speed(results: ResultFile, qualities: list[str], video: Path, output_format: str, rounds: int) -> None:
     """Measure the command with each preset on a video, alternating with a transcode by ffmpeg."""
+    name = f"{video.stem}, {output_format}"
     columns = [f"{name}: {column}" for column in _SPEED]
     missing = [quality for quality in qualities if not results.get(quality).keys() >= set(columns)]
     if not missing:
@@ -101,8 +102,8 @@ def measure_speed(results: ResultFile, qualities: list[str], name: str, video: P
         measure_command(segment(video, out, {"quality": quality, "end": 2}))
     for round_ in range(1, rounds + 1):
         for quality in missing:
-            pair = measure_command(segment(video, out, {"quality": quality})), measure_command([*transcode, str(out)])
-            pairs[quality].append(pair)
+            command = segment(video, out, {"quality": quality, "formats": output_format})
+            pairs[quality].append((measure_command(command), measure_command([*transcode, str(out)])))
         print(f"{name}: round {round_}, load {os.getloadavg()[0]:.2f}", file=sys.stderr)
     for quality, runs in pairs.items():
         values = (
@@ -145,6 +146,7 @@ def main() -> None:
     speed.add_argument("--footage", type=Path, help="dataset for the second video")
     speed.add_argument("--frames", type=int, default=288, help="length of the rendered video")
     speed.add_argument("--rounds", type=int, default=3, help="runs of each preset")
+    speed.add_argument("--format", choices=("overlay", "mask"), default="overlay", help="what the command writes")
     arguments = parser.parse_args()
     results = ResultFile(arguments.results)
     if arguments.part == "accuracy":
@@ -153,11 +155,11 @@ def main() -> None:
             measure_accuracy(results, arguments.qualities, dataset, arguments.every)
     elif arguments.part == "speed":
         with tempfile.TemporaryDirectory() as folder:
-            videos = {"calm": render_video(Path(folder) / "calm.mp4", arguments.frames)}
+            videos = [render_video(Path(folder) / "calm.mp4", arguments.frames)]
             if arguments.footage:
-                videos["footage"] = join_sequences(arguments.footage, Path(folder) / "footage.mp4")
-            for name, video in videos.items():
-                measure_speed(results, arguments.qualities, name, video, arguments.rounds)
+                videos.append(join_sequences(arguments.footage, Path(folder) / "footage.mp4"))
+            for video in videos:
+                measure_speed(results, arguments.qualities, video, arguments.format, arguments.rounds)
     print_table(results, arguments.qualities)
 
 
