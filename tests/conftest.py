@@ -100,5 +100,5 @@ def images(scene: Scene) -> list[np.ndarray]:
 
 @pytest.fixture
 def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Keep what is not of the main object, as random networks find regions everywhere."""
+    """Keep the regions outside the main object, because random networks find regions everywhere."""
     monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", lambda predictions: predictions)

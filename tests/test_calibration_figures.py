@@ -19,7 +19,7 @@ def test_best_scale_restores_calibrated_logits(scale: float) -> None:
     assert reliability.best_scale() == pytest.approx(scale, rel=0.03)
     assert reliability.error(scale) < 0.01
     bins = np.minimum((predicted * 15).astype(int), 14)  # the definition, on the pixels themselves
-    error = sum(abs((predicted - annotation)[bins == number].sum()) for number in range(15)) / logits.size
+    error = sum(abs((predicted - annotation)[bins == index].sum()) for index in range(15)) / logits.size
     assert reliability.error() == pytest.approx(error, abs=0.003)
 
 

@@ -31,8 +31,8 @@ def site(tmp_path_factory) -> Path:
         pytest.importorskip(module, reason="the documentation needs the extra docs")
     folder = tmp_path_factory.mktemp("site")
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", str(folder)]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+    process = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
+    assert process.returncode == 0, process.stdout + process.stderr
     return folder
 
 
@@ -105,9 +105,11 @@ def test_all_output_formats_are_documented() -> None:
     formats = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
     rows = dict(re.findall(r"^\| `([\w-]+)`[ *]+\| (.*) \|$", formats, flags=re.MULTILINE))
     assert rows.keys() == OUTPUT_FORMATS.keys()
-    for kind, output in OUTPUT_FORMATS.items():
-        assert f"`{kind}`" in page
-        assert rows[kind].startswith(f"{output.help} | `clip{output.suffix}{'/' if output.is_folder else ''}` | ")
+    for format_name, output in OUTPUT_FORMATS.items():
+        assert f"`{format_name}`" in page
+        assert rows[format_name].startswith(
+            f"{output.help} | `clip{output.suffix}{'/' if output.is_folder else ''}` | "
+        )
 
 
 def test_images_are_small() -> None:

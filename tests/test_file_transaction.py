@@ -102,9 +102,9 @@ def test_folder_created_by_another_process_is_filled(tmp_path: Path) -> None:
     assert read_tree(tmp_path) == {"masks": None, "masks/0.png": "new", "masks/1.png": "theirs"}
 
 
-def test_names_of_the_maximum_length(tmp_path: Path) -> None:
-    with atomic_path(tmp_path / LONG) as hidden:
-        hidden.write_text("new")
+def test_names_of_the_maximum_length_work_and_longer_ones_are_refused(tmp_path: Path) -> None:
+    with atomic_path(tmp_path / LONG) as partial_path:
+        partial_path.write_text("new")
     with FileTransaction() as transaction:
         (transaction.folder(tmp_path / LONG[:-4]) / LONG).write_text("new")
     assert sorted(path.name for path in tmp_path.iterdir()) == [LONG[:-4], LONG]
@@ -116,10 +116,10 @@ def test_names_of_the_maximum_length(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="names of files are text")
-def test_names_with_invalid_utf8(tmp_path: Path) -> None:
+def test_names_with_invalid_utf8_are_written(tmp_path: Path) -> None:
     path = tmp_path / os.fsdecode(b"caf\xe9.mp4")
-    with atomic_path(path) as hidden:
-        hidden.write_text("new")
+    with atomic_path(path) as partial_path:
+        partial_path.write_text("new")
     assert [os.fsencode(file.name) for file in tmp_path.iterdir()] == [b"caf\xe9.mp4"]
 
 
@@ -172,14 +172,14 @@ def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path)
     with subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout is not None
         process.stdout.readline()
-        hidden = sorted(tmp_path.iterdir())
-        assert len(hidden) == 2
+        partial_paths = sorted(tmp_path.iterdir())
+        assert len(partial_paths) == 2
         for is_alive in (True, False):
             with FileTransaction() as transaction:
                 transaction.file(tmp_path / "clip.mp4")
                 transaction.folder(tmp_path / "masks")
                 transaction.file(tmp_path / "clip2.mp4")
-            assert [path.exists() for path in hidden] == [is_alive] * 2
+            assert [path.exists() for path in partial_paths] == [is_alive] * 2
             process.kill()
             process.wait()
     assert sorted(path.name for path in tmp_path.iterdir()) == ["clip.mp4", "clip2.mp4", "masks"]

@@ -14,12 +14,12 @@ def test_only_one_process_holds_the_lock(tmp_path: Path) -> None:
     """Threads release and take the lock at the same time; a lock on a removed file does not count."""
     holders: list[int] = []
 
-    def enter(number: int) -> int:
+    def enter(index: int) -> int:
         try:
             with lock_folder(tmp_path / "run"):
-                holders.append(number)
-                assert holders == [number]
-                holders.remove(number)
+                holders.append(index)
+                assert holders == [index]
+                holders.remove(index)
         except InputError:
             return 0
         return 1

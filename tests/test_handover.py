@@ -98,9 +98,9 @@ def test_matting_example_writes_the_first_mask_and_its_frames(folder: Path, scen
     )
     assert np.array_equal(read_gray(folder / "first_mask.png"), 255 * render_mask(scene, first["frame"]))
     frames = {frame.name: frame.image for frame in open_frames("clip.mp4") if frame.index >= first["frame"]}
-    written = {file.stem: read_image(file) for file in (folder / "matting").iterdir()}
-    assert written.keys() == frames.keys()
-    assert all(np.array_equal(written[name], image) for name, image in frames.items())
+    written_frames = {file.stem: read_image(file) for file in (folder / "matting").iterdir()}
+    assert written_frames.keys() == frames.keys()
+    assert all(np.array_equal(written_frames[name], image) for name, image in frames.items())
 
 
 def test_supervision_draws_the_results(folder: Path) -> None:

@@ -83,13 +83,13 @@ def test_pip_commands_do_not_name_a_package_index() -> None:
 
 def test_pip_commands_name_existing_extras() -> None:
     extras = set(read_project()["optional-dependencies"])
-    named = {
+    named_extras = {
         extra
         for command in find_pip_commands()
         for words in re.findall(r"\.\[(.+)\]", command)
         for extra in words.split(",")
     }
-    assert {"torch", "train", "test", "serve"} <= named <= extras
+    assert {"torch", "train", "test", "serve"} <= named_extras <= extras
     assert {"torch", "cluster"} <= {*find_extras()} <= extras
 
 
@@ -104,12 +104,12 @@ def pip() -> list[str]:
 
 
 def test_pip_accepts_the_commands(pip: list[str]) -> None:
-    """All extras at once, as the build for each command takes seconds, and what is no part of Isomer."""
+    """All extras at once, as the build for each command takes seconds, and the commands for other packages."""
     others = [command for command in find_pip_commands() if not re.search(r"(?:^|[ \"])\.", command)]
     for command in (f'".[{",".join(read_project()["optional-dependencies"])}]"', *others):
-        done = subprocess.run([*pip, *shlex.split(command)], cwd=ROOT, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stderr
-        assert "does not provide the extra" not in done.stderr
+        process = subprocess.run([*pip, *shlex.split(command)], cwd=ROOT, capture_output=True, text=True, check=False)
+        assert process.returncode == 0, process.stderr
+        assert "does not provide the extra" not in process.stderr
 
 
 def find_readme_commands() -> list[str]:
@@ -155,7 +155,7 @@ def test_install_commands_use_the_pip_of_the_environment(monkeypatch: pytest.Mon
         ("/usr/bin/pip", f"{sys.executable} -m pip"),
         (None, f"{sys.executable} -m pip"),
     ):
-        monkeypatch.setattr("shutil.which", lambda name, found=pip: found and str(found))
+        monkeypatch.setattr("shutil.which", lambda name, pip_path=pip: pip_path and str(pip_path))
         assert how_to_install().startswith(f"run: {command} install ")
 
 

@@ -102,7 +102,7 @@ def test_pickles_with_old_module_names_load(garden: ModuleType) -> None:
         assert pickle.loads(stored) == garden.Plant(3)
 
 
-def test_modules_in_pickles_of_released_versions_are_there() -> None:
+def test_modules_in_pickles_of_released_versions_can_be_imported() -> None:
     with warns("isomer"):
         for module, name in (
             ("isomer.cluster.batch", "BatchSummary"),

@@ -1,4 +1,4 @@
-"""Options are the same wherever they are commands_with_option: names, types, defaults, ranges and words."""
+"""Options have the same names, types, defaults, ranges and texts in all commands and in the library."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ from isomer.option_group import get_options
 from isomer.options import FLOWS, QUALITY_PRESETS, MaskAdjustments, QualityPreset, SegmenterOptions, VideoOptions
 from isomer.serve.options import Limits
 
-OF_VIDEOS = set(get_options(VideoOptions)) - set(get_options(SegmenterOptions))
-OF_REQUESTS = {
+VIDEO_OPTIONS = set(get_options(VideoOptions)) - set(get_options(SegmenterOptions))
+REQUEST_OPTIONS = {
     "formats",
     "stride",
     "keep",
@@ -38,22 +38,22 @@ OF_REQUESTS = {
     "fps",
     "crop",
 }
-OF_REQUESTS |= set(get_options(MaskAdjustments)) - {"threshold"}
-# What a verb needs, and the options that make no sense for it.
-VERBS = {
+REQUEST_OPTIONS |= set(get_options(MaskAdjustments)) - {"threshold"}
+# The required arguments of each command, and the options that it does not have.
+COMMANDS = {
     "segment": (["clip.mp4"], set()),
     "batch": (["clip.mp4", "-o", "out"], set()),
-    "predict": (["dataset", "-o", "out"], OF_VIDEOS - {"max_pixels"}),
-    "benchmark": ([], OF_VIDEOS),
+    "predict": (["dataset", "-o", "out"], VIDEO_OPTIONS - {"max_pixels"}),
+    "benchmark": ([], VIDEO_OPTIONS),
     "live": (
         ["clip.mp4"],
         {"max_step", "key_interval", "smoothing", "passes", "batch", "ahead", "stride", "audio", "keep", "drop"},
     ),
-    "serve": ([], OF_REQUESTS),
-    "demo": ([], OF_REQUESTS),
+    "serve": ([], REQUEST_OPTIONS),
+    "demo": ([], REQUEST_OPTIONS),
 }
 
-BAD = {
+INVALID_VALUES = {
     "quality": {"good": "must be fast, default or best", "bset": "must be fast, default or best (did you mean best?)"},
     "size": {
         "63": "must be 64 to 4096 pixels",
@@ -105,44 +105,44 @@ BAD = {
 }
 
 
-def command_parser(verb: str) -> argparse.ArgumentParser:
-    (verbs,) = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
-    return verbs.choices[verb]
+def command_parser(command: str) -> argparse.ArgumentParser:
+    (commands,) = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
+    return commands.choices[command]
 
 
 def commands_with_option(name: str) -> list[str]:
-    return [verb for verb, (_, without) in VERBS.items() if name not in without]
+    return [command for command, (_, excluded) in COMMANDS.items() if name not in excluded]
 
 
-@pytest.mark.parametrize("verb", VERBS)
-def test_options_have_the_same_names_defaults_and_texts_in_all_commands(verb: str) -> None:
-    needed, without = VERBS[verb]
-    parser = command_parser(verb)
+@pytest.mark.parametrize("command", COMMANDS)
+def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command: str) -> None:
+    required_arguments, excluded = COMMANDS[command]
+    parser = command_parser(command)
     visible = [action for action in parser._actions if action.help != argparse.SUPPRESS]
-    found = {action.dest: action for action in visible if action.dest in get_options(VideoOptions)}
-    assert set(found) == set(get_options(VideoOptions)) - without
-    for name, action in found.items():
-        said = get_options(VideoOptions)[name]
+    actions = {action.dest: action for action in visible if action.dest in get_options(VideoOptions)}
+    assert set(actions) == set(get_options(VideoOptions)) - excluded
+    for name, action in actions.items():
+        option = get_options(VideoOptions)[name]
         assert action.option_strings == ["--no-audio" if name == "audio" else option_flag(name)]
-        text = said.description.replace("%", "%%")
-        if (verb, name) == ("live", "objects"):
+        text = option.description.replace("%", "%%")
+        if (command, name) == ("live", "objects"):
             text = text.replace("; reads the video twice", "")
         assert action.help.startswith((text, "write videos without", "remove these"))
-        assert action.default == said.default
-    arguments = vars(parser.parse_args(needed))
-    assert {name: arguments[name] for name in found} == {name: getattr(VideoOptions, name) for name in found}
+        assert action.default == option.default
+    arguments = vars(parser.parse_args(required_arguments))
+    assert {name: arguments[name] for name in actions} == {name: getattr(VideoOptions, name) for name in actions}
 
 
 def test_demo_has_high_limits_and_prints_them() -> None:
     parser = command_parser("demo")
-    given = parser.parse_args([])
-    assert given.frames >= 24 * 3600 * 60
-    assert given.job_seconds >= 24 * 3600
-    assert given.storage_mib >= given.upload_mib >= 100 * 1024
+    defaults = parser.parse_args([])
+    assert defaults.frames >= 24 * 3600 * 60
+    assert defaults.job_seconds >= 24 * 3600
+    assert defaults.storage_mib >= defaults.upload_mib >= 100 * 1024
     assert parser.parse_args(["--frames", "9"]).frames == 9
     for action in parser._actions:
         if action.dest in get_options(Limits):
-            assert action.help.endswith(f"(default: {getattr(given, action.dest)})")
+            assert action.help.endswith(f"(default: {getattr(defaults, action.dest)})")
     assert "Limits" in [group.title for group in parser._action_groups]
 
 
@@ -150,12 +150,14 @@ def test_arguments_have_the_right_types() -> None:
     arguments = command_parser("segment").parse_args(
         ["clip.mp4", "--size", "512", "--smoothing", "2", "--flow", "raft", "--output", "masks", "coco", "--objects"]
     )
-    given = arguments.size, arguments.smoothing, arguments.flow, arguments.formats, arguments.objects
-    assert given == (512, 2.0, "raft", ["masks", "coco"], True)
+    values = arguments.size, arguments.smoothing, arguments.flow, arguments.formats, arguments.objects
+    assert values == (512, 2.0, "raft", ["masks", "coco"], True)
     assert isinstance(arguments.smoothing, float)
 
 
-@pytest.mark.parametrize(("name", "text", "problem"), [(n, t, p) for n, bad in BAD.items() for t, p in bad.items()])
+@pytest.mark.parametrize(
+    ("name", "text", "problem"), [(n, t, p) for n, bad in INVALID_VALUES.items() for t, p in bad.items()]
+)
 def test_all_commands_refuse_invalid_values_before_any_work(
     name: str,
     text: str,
@@ -164,19 +166,21 @@ def test_all_commands_refuse_invalid_values_before_any_work(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    def working(*_: object, **__: object) -> None:
+    def fail_on_work(*_: object, **__: object) -> None:
         raise AssertionError("the work began")
 
     for work in ("serve.server.serve", "segment.Segmenter", "cluster.segment_batch", "benchmark.benchmark"):
-        monkeypatch.setattr(f"isomer.{work}", working)
+        monkeypatch.setattr(f"isomer.{work}", fail_on_work)
     monkeypatch.chdir(tmp_path)
-    for verb in commands_with_option(name):
-        assert main([verb, *VERBS[verb][0], option_flag(name), text]) == 2
+    for command in commands_with_option(name):
+        assert main([command, *COMMANDS[command][0], option_flag(name), text]) == 2
         assert capsys.readouterr().err == f"isomer: {option_flag(name)} {text}: {problem}\n"
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.parametrize(("name", "text", "problem"), [(n, t, p) for n, bad in BAD.items() for t, p in bad.items()])
+@pytest.mark.parametrize(
+    ("name", "text", "problem"), [(n, t, p) for n, bad in INVALID_VALUES.items() for t, p in bad.items()]
+)
 def test_library_refuses_invalid_values_with_the_same_message(name: str, text: str, problem: str) -> None:
     kind = get_options(VideoOptions)[name].kind
     try:
@@ -214,25 +218,25 @@ def test_values_of_wrong_types_are_refused(name: str, value: object) -> None:
 @pytest.mark.parametrize("quality", QUALITY_PRESETS)
 def test_presets_set_only_options_without_a_value(quality: str) -> None:
     assert vars(SegmenterOptions(quality=quality).preset_values) == vars(QUALITY_PRESETS[quality])
-    others = QualityPreset(model="mine.onnx", size=96, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
-    for name, value in vars(others).items():
+    custom_values = QualityPreset(model="mine.onnx", size=96, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
+    for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
-        settled = vars(QUALITY_PRESETS[quality]) | {name: value} | ({"detail": 0} if name == "model" else {})
-        assert vars(options.preset_values) == settled
-        assert {known: options.as_dict(VideoOptions)[known] for known in settled} == settled
+        expected = vars(QUALITY_PRESETS[quality]) | {name: value} | ({"detail": 0} if name == "model" else {})
+        assert vars(options.preset_values) == expected
+        assert {key: options.as_dict(VideoOptions)[key] for key in expected} == expected
 
 
 def test_preset_values_are_valid_and_in_the_help() -> None:
     text = command_parser("segment").format_help().replace("\n", " ")
-    told = " ".join(text.split())
+    help_text = " ".join(text.split())
     for quality, settings in QUALITY_PRESETS.items():
         SegmenterOptions(quality=quality, **vars(settings))
         for name, value in vars(settings).items():
-            wanted = value if quality == SegmenterOptions.quality else f"{quality}: {value}"
+            expected = value if quality == SegmenterOptions.quality else f"{quality}: {value}"
             if quality == SegmenterOptions.quality or value != getattr(QUALITY_PRESETS[SegmenterOptions.quality], name):
-                default = re.search(rf"{option_flag(name)} .*?\(default: ([^)]*)\)", told)
+                default = re.search(rf"{option_flag(name)} .*?\(default: ([^)]*)\)", help_text)
                 assert default is not None
-                assert str(wanted) in default[1]
+                assert str(expected) in default[1]
 
 
 def test_segmenter_uses_the_preset(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -240,8 +244,8 @@ def test_segmenter_uses_the_preset(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(QUALITY_PRESETS, "fast", replace(QUALITY_PRESETS["fast"], size=64))
     frames = np.zeros((2, 128, 128, 3), np.uint8)
     shapes = [
-        next(Segmenter(quality=quality, **given).network_inputs(frames)).images.shape
-        for quality, given in (("fast", {}), ("fast", {"size": 128}), ("best", {"size": 128, "views": 1}))
+        next(Segmenter(quality=quality, **options).network_inputs(frames)).images.shape
+        for quality, options in (("fast", {}), ("fast", {"size": 128}), ("best", {"size": 128, "views": 1}))
     ]
     assert shapes == [(1, 64, 64, 3), (1, 128, 128, 3), (1, 128, 128, 3)]
 
@@ -255,26 +259,26 @@ def test_numpy_numbers_are_accepted() -> None:
 def test_signatures_and_docstrings_list_the_options(call: object, group: type[SegmenterOptions]) -> None:
     parameters = inspect.signature(call).parameters
     words = " ".join(inspect.getdoc(call).split())
-    for name, said in get_options(group).items():
-        assert parameters[name].default == said.default
+    for name, option in get_options(group).items():
+        assert parameters[name].default == option.default
         assert parameters[name].annotation == inspect.signature(group).parameters[name].annotation
-        assert f"{name}: {said.description}" in words
+        assert f"{name}: {option.description}" in words
     assert "options: see" not in words
 
 
-def test_defaults_and_ranges_of_other_option_groups() -> None:
+def test_other_option_groups_have_their_defaults_and_ranges() -> None:
     """Options of a batch are those of a video and `shard`."""
     assert set(get_options(BatchOptions)) == set(get_options(VideoOptions)) | {"shard"}
     for group in (BatchOptions, Resources, Limits):
-        for name, said in get_options(group).items():
-            assert getattr(group(), name) == said.default
+        for name, option in get_options(group).items():
+            assert getattr(group(), name) == option.default
     with pytest.raises(ArgumentError, match="queue=0: must be 1 or more; the default is 8"):
         Limits(queue=0)
     with pytest.raises(ArgumentError, match=r"^workers=0: must be 1 or more$"):
         Resources(workers=0)
 
 
-def test_choices_exist() -> None:
+def test_default_formats_and_all_flow_methods_exist() -> None:
     assert set(VideoOptions.formats) <= set(OUTPUT_FORMATS)
     for name in FLOWS:
         pytest.importorskip("openvino", reason="runs RAFT")

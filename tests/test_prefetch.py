@@ -47,23 +47,23 @@ def test_items_come_in_order_and_no_thread_stays(items: list[int], ahead: int) -
 
 
 @pytest.mark.parametrize("ahead", [0, 1, 3])
-def test_works_ahead_as_far_as_asked_and_no_further(ahead: int) -> None:
-    taken = []
+def test_prefetch_reads_exactly_the_requested_number_ahead(ahead: int) -> None:
+    read_items = []
 
     def source() -> Iterator[int]:
         for number in count():
-            taken.append(number)
+            read_items.append(number)
             yield number
 
     stream = prefetch(source(), ahead)
     assert [next(stream) for _ in range(5)] == list(range(5))
     time.sleep(0.05)
-    assert len(taken) == 5 + ahead
+    assert len(read_items) == 5 + ahead
     stream.close()
 
 
 @pytest.mark.parametrize("ahead", [0, 2])
-def test_an_exception_comes_as_it_is_after_the_items_before_it(ahead: int) -> None:
+def test_exception_is_raised_unchanged_after_the_earlier_items(ahead: int) -> None:
     failure = LookupError("the source's own")
 
     def source() -> Iterator[int]:
@@ -117,33 +117,33 @@ def test_closing_early_ends_the_threads_and_closes_the_source(ahead: int) -> Non
 
 
 def test_stages_overlap() -> None:
-    """Two stages that each wait for the other's progress would never end one after the other."""
-    met = threading.Barrier(2, timeout=5)
+    """The two stages wait for each other, so they finish only if they run at the same time."""
+    barrier = threading.Barrier(2, timeout=5)
 
     def source() -> Iterator[int]:
         for number in range(5):
             if number:
-                met.wait()
+                barrier.wait()
             yield number
 
     stream = prefetch(source(), 1)
     next(stream)
     for _ in range(4):
-        met.wait()
+        barrier.wait()
         next(stream)
     assert list(stream) == []
 
 
-@pytest.mark.parametrize("last", ["", "[1 / 0 for item in stream]"])
-def test_a_stream_that_nobody_closes_ends_with_the_interpreter(last: str) -> None:
-    """A failed comprehension is kept, with its stream, until the interpreter goes."""
-    done = subprocess.run([sys.executable, "-c", UNCLOSED + last], capture_output=True, text=True, timeout=60)
-    assert done.returncode == (1 if last else 0)
-    assert done.stdout.split() == ["0", "4", "closed"]
-    assert done.stderr.splitlines()[-1:] == (["ZeroDivisionError: division by zero"] if last else [])
+@pytest.mark.parametrize("last_line", ["", "[1 / 0 for item in stream]"])
+def test_a_stream_that_nobody_closes_ends_with_the_interpreter(last_line: str) -> None:
+    """The traceback of a failed comprehension holds the stream until the interpreter exits."""
+    process = subprocess.run([sys.executable, "-c", UNCLOSED + last_line], capture_output=True, text=True, timeout=60)
+    assert process.returncode == (1 if last_line else 0)
+    assert process.stdout.split() == ["0", "4", "closed"]
+    assert process.stderr.splitlines()[-1:] == (["ZeroDivisionError: division by zero"] if last_line else [])
 
 
-def test_threads_that_cannot_be_started_are_said(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failure_to_start_a_thread_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(thread: threading.Thread) -> None:
         raise RuntimeError("can't start new thread")
 

@@ -93,6 +93,6 @@ def test_python_exits_without_waiting_for_training_workers(tmp_path: Path) -> No
         LOADER_SCRIPT.replace("    next(", "    batches = (").replace(" 1, pin", " 2, pin") + "    raise RuntimeError\n"
     )
     (tmp_path / "script.py").write_text(script)
-    done = subprocess.run([sys.executable, tmp_path / "script.py"], timeout=60, capture_output=True, text=True)
-    assert done.returncode == 1
-    assert "\nRuntimeError\n" in done.stderr
+    process = subprocess.run([sys.executable, tmp_path / "script.py"], timeout=60, capture_output=True, text=True)
+    assert process.returncode == 1
+    assert "\nRuntimeError\n" in process.stderr

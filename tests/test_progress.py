@@ -22,7 +22,9 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     return now
 
 
-def test_lines_every_ten_seconds_without_a_terminal(clock: list[float], capsys: pytest.CaptureFixture[str]) -> None:
+def test_progress_prints_a_line_every_ten_seconds_without_a_terminal(
+    clock: list[float], capsys: pytest.CaptureFixture[str]
+) -> None:
     with Progress(100, "frame") as progress:
         for _ in range(100):
             clock[0] += 0.25
@@ -35,7 +37,7 @@ def test_lines_every_ten_seconds_without_a_terminal(clock: list[float], capsys: 
     assert captured.out == ""
 
 
-def test_lines_without_a_total(clock: list[float], capsys: pytest.CaptureFixture[str]) -> None:
+def test_progress_without_a_total_prints_the_count(clock: list[float], capsys: pytest.CaptureFixture[str]) -> None:
     with Progress(None, "video") as progress:
         clock[0] += 20
         progress.step()
@@ -65,7 +67,7 @@ def test_hidden_progress_prints_nothing(stream: type, clock: list[float], monkey
     assert sys.stderr is None or sys.stderr.getvalue() == ""  # type: ignore[attr-defined]
 
 
-def test_closed_standard_error_is_no_problem(
+def test_progress_works_with_a_closed_standard_error(
     clock: list[float], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(sys, "stderr", None)

@@ -22,7 +22,7 @@ def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPa
 
 @pytest.fixture(scope="session")
 def weights(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A random network whose maps have both sides of one half, so that masks are not empty."""
+    """Return a random network with probabilities on both sides of 0.5, so that masks are not empty."""
     torch.manual_seed(0)
     network = Isomer().eval()
     with torch.inference_mode():
@@ -36,7 +36,7 @@ def weights(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def write_clip() -> WriteClip:
-    """Write a view that moves over a texture, by so many pixels from each frame to the next."""
+    """Return a function that writes a pan over a texture; `motion` has the shift of each frame in pixels."""
     texture = np.random.default_rng(0).integers(0, 255, (24, 400, 3), np.uint8)
     texture = cv2.resize(texture, (4000, 64), interpolation=cv2.INTER_CUBIC)
 

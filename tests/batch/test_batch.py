@@ -1,4 +1,4 @@
-"""A batch in this process and on a real Ray of this machine, and what it is made of."""
+"""Batches in this process and on a local Ray, the search for videos, and the manifest."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from isomer.segment import segment_video
 WriteClip = Callable[[Path, Sequence[float]], Path]
 
 
-def names(videos: Sequence[Video], folder: Path) -> dict[str, str]:
+def output_targets(videos: Sequence[Video], folder: Path) -> dict[str, str]:
     return {video.path.relative_to(folder).as_posix(): video.target.relative_to(folder).as_posix() for video in videos}
 
 
@@ -54,8 +54,8 @@ def tree(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_a_folder_is_searched_but_for_its_outputs(tree: Path) -> None:
-    assert names(find_videos([tree / "in"], tree / "in" / "out"), tree) == {
+def test_folder_search_skips_the_output_folder(tree: Path) -> None:
+    assert output_targets(find_videos([tree / "in"], tree / "in" / "out"), tree) == {
         "in/a.mp4": "in/out/a",
         "in/frames": "in/out/frames",
         "in/sub/b.MOV": "in/out/sub/b",
@@ -77,7 +77,7 @@ def test_links_are_followed_to_each_folder_once(tree: Path) -> None:
         "in/e.mp4": "a.mp4",
     }.items():
         (tree / name).symlink_to(target)
-    assert names(find_videos([tree / "in"], tree / "in" / "out"), tree) == {
+    assert output_targets(find_videos([tree / "in"], tree / "in" / "out"), tree) == {
         "in/a.mp4": "in/out/a",
         "in/e.mp4": "in/out/e",
         "in/frames": "in/out/frames",
@@ -88,35 +88,35 @@ def test_links_are_followed_to_each_folder_once(tree: Path) -> None:
 
 
 def test_outputs_may_go_beside_the_videos(tree: Path) -> None:
-    assert names(find_videos([tree / "in"], tree / "in"), tree)["in/sub/b.MOV"] == "in/sub/b"
+    assert output_targets(find_videos([tree / "in"], tree / "in"), tree)["in/sub/b.MOV"] == "in/sub/b"
 
 
 @pytest.mark.filterwarnings("error")
-def test_a_name_like_that_of_an_output_is_a_video_where_there_is_nothing_that_it_is_of(tree: Path) -> None:
+def test_video_named_like_an_output_is_found_if_no_source_video_exists(tree: Path) -> None:
     (tree / "in" / "sub" / "d_overlay.mp4").touch()
-    assert "in/sub/d_overlay.mp4" in names(find_videos([tree / "in" / "sub"], tree / "out"), tree)
+    assert "in/sub/d_overlay.mp4" in output_targets(find_videos([tree / "in" / "sub"], tree / "out"), tree)
 
 
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-@pytest.mark.parametrize("of", ["a.mp4", "frames"])
-def test_earlier_outputs_beside_their_video_are_left_out(tree: Path, kind: str, of: str) -> None:
-    expected = names(find_videos([tree / "in"], tree / "out"), tree)
-    path = tree / "in" / (Path(of).stem + OUTPUT_FORMATS[kind].suffix)
-    if OUTPUT_FORMATS[kind].is_folder:
+@pytest.mark.parametrize("output_format", OUTPUT_FORMATS)
+@pytest.mark.parametrize("video_name", ["a.mp4", "frames"])
+def test_earlier_outputs_beside_their_video_are_left_out(tree: Path, output_format: str, video_name: str) -> None:
+    expected = output_targets(find_videos([tree / "in"], tree / "out"), tree)
+    path = tree / "in" / (Path(video_name).stem + OUTPUT_FORMATS[output_format].suffix)
+    if OUTPUT_FORMATS[output_format].is_folder:
         path.mkdir()
         cv2.imwrite(str(path / "0.png"), np.zeros((8, 8, 3), np.uint8))
     else:
         path.touch()
-    is_taken_for_video = OUTPUT_FORMATS[kind].is_folder or path.suffix in VIDEO_SUFFIXES
+    is_taken_for_video = OUTPUT_FORMATS[output_format].is_folder or path.suffix in VIDEO_SUFFIXES
     with pytest.warns(UserWarning, match=f"left out 1 .* {path.name}") if is_taken_for_video else nullcontext():
-        assert names(find_videos([tree / "in"], tree / "out"), tree) == expected
+        assert output_targets(find_videos([tree / "in"], tree / "out"), tree) == expected
 
 
-@pytest.mark.parametrize("made", ["b_overlay.mp4", "b_masks"])
-def test_earlier_outputs_that_a_manifest_lists_are_left_out(tree: Path, made: str) -> None:
-    """Those of a batch lie apart from their videos."""
-    expected = names(find_videos([tree / "in"], tree / "else"), tree)
-    path = tree / "in" / "results" / "sub" / made
+@pytest.mark.parametrize("output_name", ["b_overlay.mp4", "b_masks"])
+def test_earlier_outputs_that_a_manifest_lists_are_left_out(tree: Path, output_name: str) -> None:
+    """The outputs of a batch are not beside their videos."""
+    expected = output_targets(find_videos([tree / "in"], tree / "else"), tree)
+    path = tree / "in" / "results" / "sub" / output_name
     path.parent.mkdir(parents=True)
     if path.suffix:
         path.touch()
@@ -128,8 +128,8 @@ def test_earlier_outputs_that_a_manifest_lists_are_left_out(tree: Path, made: st
     manifest.open([video], retry_failed=False)
     manifest.update(video, state=VideoState.done, outputs=[str(path)])
     manifest.save()
-    with pytest.warns(UserWarning, match=f"left out 1 .* {made}"):
-        assert names(find_videos([tree / "in"], tree / "else"), tree) == expected
+    with pytest.warns(UserWarning, match=f"left out 1 .* {output_name}"):
+        assert output_targets(find_videos([tree / "in"], tree / "else"), tree) == expected
 
 
 def test_animated_images_are_videos(tmp_path: Path) -> None:
@@ -139,18 +139,18 @@ def test_animated_images_are_videos(tmp_path: Path) -> None:
     assert [video.path.name for video in find_videos([tmp_path], tmp_path / "out")] == ["a.png", "b.png"]
 
 
-def test_a_cover_makes_no_frames_of_a_folder_of_videos(tree: Path) -> None:
+def test_folder_of_videos_with_a_cover_image_is_not_an_image_folder(tree: Path) -> None:
     (tree / "in" / "sub" / "cover.jpg").touch()
-    assert names(find_videos([tree / "in" / "sub"], tree / "out"), tree) == {
+    assert output_targets(find_videos([tree / "in" / "sub"], tree / "out"), tree) == {
         "in/sub/b.MOV": "out/b",
         "in/sub/c.webm": "out/c",
     }
 
 
-def test_patterns_and_lists_keep_the_tree_of_what_they_name(tree: Path) -> None:
+def test_patterns_and_lists_keep_the_folder_structure(tree: Path) -> None:
     (tree / "list.txt").write_text("in/a.mp4\n\nin/sub/gone.mp4\n")
-    found = find_videos([tree / "list.txt", str(tree / "in" / "*" / "*.webm")], tree / "out")
-    assert names(found, tree) == {
+    videos = find_videos([tree / "list.txt", str(tree / "in" / "*" / "*.webm")], tree / "out")
+    assert output_targets(videos, tree) == {
         "in/a.mp4": "out/a",
         "in/sub/gone.mp4": "out/sub/gone",
         "in/sub/c.webm": "out/sub/c",
@@ -158,17 +158,17 @@ def test_patterns_and_lists_keep_the_tree_of_what_they_name(tree: Path) -> None:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
-def test_lists_of_any_editor(tree: Path, encoding: str) -> None:
+def test_list_files_are_read_in_utf8_and_utf16(tree: Path, encoding: str) -> None:
     (tree / "list.txt").write_bytes("in/sub/b.MOV\r\nin/sub/c.webm\r\n".encode(encoding))
     assert [video.path.name for video in find_videos([tree / "list.txt"], tree / "out")] == ["b.MOV", "c.webm"]
 
 
-@pytest.mark.parametrize("bad", ["in/*.avi", "in/none.mp4", "in/empty", "in/empty.txt"])
-def test_an_input_without_videos_is_refused(bad: str, tree: Path) -> None:
+@pytest.mark.parametrize("input_name", ["in/*.avi", "in/none.mp4", "in/empty", "in/empty.txt"])
+def test_an_input_without_videos_is_refused(input_name: str, tree: Path) -> None:
     (tree / "in" / "empty").mkdir()
     (tree / "in" / "empty.txt").write_text("\n")
-    with pytest.raises(InputError, match=Path(bad).stem.replace("*", r"\*")):
-        find_videos([str(tree / bad)], tree / "out")
+    with pytest.raises(InputError, match=Path(input_name).stem.replace("*", r"\*")):
+        find_videos([str(tree / input_name)], tree / "out")
 
 
 def test_videos_that_would_share_outputs_are_refused(tree: Path) -> None:
@@ -198,7 +198,7 @@ def manifest(tree: Path) -> tuple[Manifest, Video]:
         (VideoState.pending, "", False, True),
     ],
 )
-def test_manifest_says_what_is_left_to_do(
+def test_manifest_returns_the_pending_videos(
     state: VideoState,
     change: str,
     retry_failed: bool,
@@ -206,20 +206,22 @@ def test_manifest_says_what_is_left_to_do(
     manifest: tuple[Manifest, Video],
     tree: Path,
 ) -> None:
-    first, video = manifest
+    first_manifest, video = manifest
     output = tree / "out" / "a_mask.mp4"
     output.touch()
-    first.update(video, state=state, outputs=[str(output)], error="because" if state is VideoState.failed else None)
-    first.save()
+    first_manifest.update(
+        video, state=state, outputs=[str(output)], error="because" if state is VideoState.failed else None
+    )
+    first_manifest.save()
     if change == "output removed":
         output.unlink()
     elif change == "video changed":
         os.utime(video.path, ns=(1, 1))
 
-    again = Manifest(first.path, {"size": 64})
-    assert again.open([video], retry_failed=retry_failed) == ([video] if is_pending else [])
-    again.save()
-    assert json.loads(first.path.read_text())["videos"][str(video.path)]["state"] == (
+    reopened_manifest = Manifest(first_manifest.path, {"size": 64})
+    assert reopened_manifest.open([video], retry_failed=retry_failed) == ([video] if is_pending else [])
+    reopened_manifest.save()
+    assert json.loads(first_manifest.path.read_text())["videos"][str(video.path)]["state"] == (
         "pending" if is_pending else state.value
     )
 
@@ -244,20 +246,22 @@ def test_manifest_says_what_is_left_to_do(
         json.dumps({"settings": {}, "videos": {"a": {"state": "done", "outputs": ["\0"]}}}),
     ],
 )
-def test_a_file_that_is_no_manifest_is_kept_and_refused(content: str, tmp_path: Path) -> None:
+def test_invalid_manifest_is_refused_and_left_unchanged(content: str, tmp_path: Path) -> None:
     (tmp_path / "manifest.json").write_text(content)
     with pytest.raises(InputError, match="not the manifest"):
         Manifest(tmp_path / "manifest.json", {})
     assert (tmp_path / "manifest.json").read_text() == content
 
 
-@pytest.mark.parametrize("said", [tuple, list])
-def test_what_settings_say_is_the_same_as_json_has_it(said: type) -> None:
-    made_with = BatchOptions(formats=said(["masks"]), keep=said(["1", "largest"]), drop=said(["2"])).output_settings()
+@pytest.mark.parametrize("sequence_type", [tuple, list])
+def test_output_settings_survive_a_json_round_trip(sequence_type: type) -> None:
+    settings = BatchOptions(
+        formats=sequence_type(["masks"]), keep=sequence_type(["1", "largest"]), drop=sequence_type(["2"])
+    ).output_settings()
     assert (
-        json.loads(json.dumps(made_with))
-        == made_with
-        == json.loads(json.dumps(BatchOptions(**made_with).output_settings()))
+        json.loads(json.dumps(settings))
+        == settings
+        == json.loads(json.dumps(BatchOptions(**settings).output_settings()))
     )
 
 
@@ -317,13 +321,13 @@ def test_without_ray_videos_are_segmented_in_this_process(
     assert "--model" in capsys.readouterr().err
 
 
-def test_bad_input_is_refused_before_ray_starts_and_a_bar_is_drawn(
+def test_bad_input_is_refused_before_ray_and_the_progress_bar_start(
     tree: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    def starting(*arguments: object) -> None:
+    def fail_on_start(*arguments: object) -> None:
         raise AssertionError("Ray was started")
 
-    monkeypatch.setattr("isomer.batch.run.start_workers", starting)
+    monkeypatch.setattr("isomer.batch.run.start_workers", fail_on_start)
     (tree / "empty").mkdir()
     for name, settings in (("made", {"model": "another"}), ("overlays", {"outputs": ["overlay"]})):
         (tree / name).mkdir()
@@ -343,37 +347,37 @@ def test_bad_input_is_refused_before_ray_starts_and_a_bar_is_drawn(
     assert not (tree / "out").exists()
 
 
-def workers() -> set[int]:
-    """Process numbers of the workers of this test's Ray, which say in their names what they are doing."""
-    listed = subprocess.run(["ps", "-eo", "pid,args"], capture_output=True, text=True, check=True).stdout
-    return {int(line.split()[0]) for line in listed.splitlines() if "ray::BatchWorker.run" in line}
+def busy_worker_pids() -> set[int]:
+    """Return the process IDs of the Ray workers that run a task; Ray puts the task in the process name."""
+    process_list = subprocess.run(["ps", "-eo", "pid,args"], capture_output=True, text=True, check=True).stdout
+    return {int(line.split()[0]) for line in process_list.splitlines() if "ray::BatchWorker.run" in line}
 
 
 @contextmanager
-def one_killed(parts: Path) -> Iterator[list[int]]:
-    """Kill one worker once it is at a part of a long video; afterwards its process number is in the list."""
-    before = workers()
-    killed: list[int] = []
-    over = threading.Event()
+def kill_one_worker(shard_folder: Path) -> Iterator[list[int]]:
+    """Kill one worker when shards of a long video appear; the yielded list gets its process ID."""
+    before = busy_worker_pids()
+    killed_pids: list[int] = []
+    stop_event = threading.Event()
 
     def kill_one() -> None:
-        while not killed and not over.wait(0.05):
-            if parts.exists():
-                killed.extend(list(workers() - before)[:1])
-        for number in killed:
-            os.kill(number, signal.SIGKILL)
+        while not killed_pids and not stop_event.wait(0.05):
+            if shard_folder.exists():
+                killed_pids.extend(list(busy_worker_pids() - before)[:1])
+        for pid in killed_pids:
+            os.kill(pid, signal.SIGKILL)
 
     killer = threading.Thread(target=kill_one)
     killer.start()
     try:
-        yield killed
+        yield killed_pids
     finally:
-        over.set()
+        stop_event.set()
         killer.join()
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads ps")
-def test_a_bad_video_and_a_killed_worker_stop_nothing_and_runs_go_on(
+def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     pytest.importorskip("ray", reason="needs the extra cluster")
@@ -385,30 +389,30 @@ def test_a_bad_video_and_a_killed_worker_stop_nothing_and_runs_go_on(
     command += ["--model", str(weights), "--size", "64", "--backend", "torch"]
     command += ["--shard", "24", "--workers", "2", "--cpus", "1"]
 
-    with one_killed(out / ".isomer-parts") as killed:
+    with kill_one_worker(out / ".isomer-parts") as killed_pids:
         assert main(command) == 1
     captured = capsys.readouterr()
     assert "2 videos (72 frames) done, 0 done before, 1 failed" in captured.out
     assert captured.err.count("text.mp4: not a video") == 1
     records = json.loads((out / "manifest.json").read_text())["videos"]
-    assert len(killed) == 1
+    assert len(killed_pids) == 1
     deaths = {Path(name).name: record["deaths"] for name, record in records.items()}
-    # The other worker may still be at the short video when the long one's first part begins.
+    # The other worker may still be at the short video when the first shard of the long one begins.
     assert deaths.pop("text.mp4") == 0
     assert sorted(deaths.values()) == [0, 1]
     expected.mkdir()
     for clip in (short, long):
         segment_video(clip, expected, formats=["masks", "mask"], model=weights, size=64, backend="torch")
     for file in expected.rglob("*.*"):
-        place = out / ("sub" if "long" in str(file) else "") / file.relative_to(expected)
-        assert place.read_bytes() == file.read_bytes()
+        output_file = out / ("sub" if "long" in str(file) else "") / file.relative_to(expected)
+        assert output_file.read_bytes() == file.read_bytes()
     assert [path.name for path in out.rglob(".*")] == []  # nothing unfinished is left
 
     (out / "sub" / "long_mask.mp4").unlink()
-    with one_killed(out / ".isomer-parts") as killed:
+    with kill_one_worker(out / ".isomer-parts") as killed_pids:
         assert main([*command, "--retries", "0"]) == 1
     captured = capsys.readouterr()
-    assert len(killed) == 1
+    assert len(killed_pids) == 1
     assert "0 videos (0 frames) done, 1 done before, 2 failed" in captured.out
     assert "long.mp4: crashes its worker" in captured.err
     assert "text.mp4" not in captured.err  # it failed before and is unchanged
@@ -427,12 +431,23 @@ def test_a_bad_video_and_a_killed_worker_stop_nothing_and_runs_go_on(
     assert "contains a batch with --key-interval 6, not 3" in capsys.readouterr().err
 
 
-def test_a_batch_spells_options_as_the_command_does(
+def test_batch_errors_name_command_line_options(
     weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     clip = write_clip(tmp_path / "keep=1.mp4", [2.0] * 3)
-    words = ["batch", str(clip), "-o", str(tmp_path / "out"), "--keep", "99", "--model", str(weights), "--size", "64"]
-    assert main(words) == 1
+    arguments = [
+        "batch",
+        str(clip),
+        "-o",
+        str(tmp_path / "out"),
+        "--keep",
+        "99",
+        "--model",
+        str(weights),
+        "--size",
+        "64",
+    ]
+    assert main(arguments) == 1
     assert f"isomer: failed: {clip}: --keep 99: no such object" in capsys.readouterr().err
 
 
@@ -442,10 +457,10 @@ def test_a_batch_spells_options_as_the_command_does(
 def test_a_failure_names_its_video_once(error: Exception, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     video = Video(tmp_path / "clip.mp4", tmp_path / "clip")
 
-    def fails(*_: object) -> None:
-        raise type(error)(*(str(one).format(video.path) for one in error.args))
+    def raise_error(*_: object) -> None:
+        raise type(error)(*(str(argument).format(video.path) for argument in error.args))
 
-    monkeypatch.setattr(BatchWorker, "segment", fails)
+    monkeypatch.setattr(BatchWorker, "segment", raise_error)
     result = BatchWorker(BatchOptions()).run(Task(video, "segment")).result
     assert isinstance(result, Failure)
     assert result.error.startswith(f"{video.path}: ")
@@ -455,11 +470,11 @@ def test_a_failure_names_its_video_once(error: Exception, tmp_path: Path, monkey
 def test_a_batch_that_cannot_start_leaves_nothing(
     write_clip: WriteClip, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def refuses(*_: object) -> None:
+    def refuse(*_: object) -> None:
         raise InputError("Ray cannot be started")
 
     monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name)
-    monkeypatch.setattr("isomer.batch.run.start_workers", refuses)
+    monkeypatch.setattr("isomer.batch.run.start_workers", refuse)
     clip = write_clip(tmp_path / "clip.mp4", [2.0])
     with pytest.raises(InputError, match="Ray cannot be started"):
         segment_batch([clip], tmp_path / "out")
@@ -474,8 +489,8 @@ def test_one_batch_at_a_time_writes_to_a_folder(
         before = list(out.iterdir())
         assert main(["batch", str(clip), "-o", str(out), "-q"]) == 2
         assert list(out.iterdir()) == before
-    said = capsys.readouterr().err
-    assert said == f"isomer: {out}: another process writes to it; wait for it, or choose another output\n"
+    stderr = capsys.readouterr().err
+    assert stderr == f"isomer: {out}: another process writes to it; wait for it, or choose another output\n"
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it has no SIGTERM")
@@ -492,26 +507,26 @@ def test_a_batch_that_a_signal_ends_leaves_nothing_half_written(
         pytest.importorskip("ray", reason="needs the extra cluster")
     monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name if has_ray else None)
     clip, out = write_clip(tmp_path / "clip.mp4", [0.7] * 600), tmp_path / "out"
-    begun = []
+    partial_files = []
 
-    def end() -> None:
-        while not begun and not over.wait(0.05):
-            begun.extend(out.glob(".clip_masks*/*"))
-        if begun:
+    def terminate() -> None:
+        while not partial_files and not stop_event.wait(0.05):
+            partial_files.extend(out.glob(".clip_masks*/*"))
+        if partial_files:
             os.kill(os.getpid(), signal.SIGTERM)
 
-    over = threading.Event()
-    ending = threading.Thread(target=end)
-    ending.start()
+    stop_event = threading.Event()
+    terminator = threading.Thread(target=terminate)
+    terminator.start()
     try:
         command = ["batch", str(clip), "-o", str(out), "--output", "overlay", "masks", "--key-interval", "1"]
         command += ["--model", str(weights), "--size", "64", "--backend", "torch", "--workers", "1", "--cpus", "1"]
         assert main(command) == 128 + signal.SIGTERM
     finally:
-        over.set()
-        ending.join()
-    assert begun
-    assert "isomer: ended by SIGTERM" in capsys.readouterr().err.splitlines()  # Ray may speak after it
+        stop_event.set()
+        terminator.join()
+    assert partial_files
+    assert "isomer: ended by SIGTERM" in capsys.readouterr().err.splitlines()  # Ray may print more
     assert [path.name for path in out.iterdir()] == ["manifest.json"]
 
 
@@ -526,7 +541,7 @@ def test_settings_are_refused_before_anything_is_done() -> None:
         BatchOptions(background="blur")
 
 
-def test_a_cluster_that_is_not_there_is_said_at_once(
+def test_unreachable_cluster_is_reported_at_once(
     write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     pytest.importorskip("ray", reason="needs the extra cluster")
@@ -535,7 +550,7 @@ def test_a_cluster_that_is_not_there_is_said_at_once(
     assert "--address 127.0.0.1:1: Ray cannot be" in capsys.readouterr().err
 
 
-def test_a_bad_model_is_said_before_any_video(
+def test_unknown_model_is_reported_before_any_video(
     write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     pytest.importorskip("ray", reason="needs the extra cluster")

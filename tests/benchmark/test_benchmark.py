@@ -33,16 +33,16 @@ def clip(scene: Scene, tmp_path: Path) -> Path:
 def test_flops_match_a_count_by_hooks() -> None:
     """The hooks count convolutions and linear layers only, not attention and the head."""
     network = Isomer().eval()
-    counted = 0
+    flops = 0
 
     def count(module: nn.Module, _: object, output: torch.Tensor) -> None:
-        nonlocal counted
+        nonlocal flops
         assert isinstance(module, (nn.Conv2d, nn.Linear))
-        counted += 2 * output.numel() * module.weight[0].numel()
+        flops += 2 * output.numel() * module.weight[0].numel()
 
     def count_linear(block: FeedForward, _: object, output: torch.Tensor) -> None:  # its layers are not called
-        nonlocal counted
-        counted += 2 * output[0, 0].numel() * (block.linear1.weight.numel() + block.linear2.weight.numel())
+        nonlocal flops
+        flops += 2 * output[0, 0].numel() * (block.linear1.weight.numel() + block.linear2.weight.numel())
 
     for module in network.modules():
         if isinstance(module, (nn.Conv2d, nn.Linear)):
@@ -51,7 +51,7 @@ def test_flops_match_a_count_by_hooks() -> None:
             module.register_forward_hook(count_linear)
     with torch.no_grad():
         network(*torch.zeros(2, 1, 3, 64, 96))
-    expected = counted  # the hooks stay active
+    expected = flops  # the hooks stay active
     assert expected < count_flops(network, (96, 64)) < 1.3 * expected
 
 
@@ -65,9 +65,9 @@ def test_command_compares_two_configurations(weights: Path, clip: Path, capsys: 
     assert "second / first: network" in output
     assert "frames/s" in output
     assert main([*map(str, arguments), "--json"]) == 0
-    written = json.loads(capsys.readouterr().out)
-    assert written["machine"]["versions"]["torch"] == torch.__version__
-    first, second = written["measurements"]
+    report = json.loads(capsys.readouterr().out)
+    assert report["machine"]["versions"]["torch"] == torch.__version__
+    first, second = report["measurements"]
     assert set(first["stages_ms"]) == set(first["stages_of_all_frames_ms"]) == set(STAGES)
     assert 0 < first["key_share"] < 1 == second["key_share"]
     assert second["stages_of_all_frames_ms"]["interpolation"] == 0
@@ -185,6 +185,6 @@ def test_video_with_one_frame_is_refused(scene: Scene, tmp_path: Path, capsys: p
 def test_fusion_benchmark_runs() -> None:
     script = Path(__file__).parents[2] / "benchmarks" / "fusion.py"
     command = [sys.executable, script, "--encoders", "mobilenet_v2", "--sizes", "64", "--attentions", "fused"]
-    done = subprocess.run([*command, "--repeats", "1"], capture_output=True, text=True, check=True)
-    rows = [line for line in done.stdout.splitlines() if line.startswith("| mobilenet_v2")]
+    process = subprocess.run([*command, "--repeats", "1"], capture_output=True, text=True, check=True)
+    rows = [line for line in process.stdout.splitlines() if line.startswith("| mobilenet_v2")]
     assert [row.split("|")[4].strip() for row in rows] == ["isomer", "vanilla"]

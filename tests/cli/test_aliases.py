@@ -1,4 +1,4 @@
-"""What released versions understood is still understood."""
+"""Flags and abbreviations of released versions still work."""
 
 from __future__ import annotations
 
@@ -11,30 +11,30 @@ from isomer.cli._aliases import RELEASED, modernize
 from isomer.cli.main import build_parser
 
 
-def parser_of(verb: str) -> ArgumentParser:
-    return build_parser(verb)._subparsers._group_actions[0].choices[verb]
+def command_parser(command_name: str) -> ArgumentParser:
+    return build_parser(command_name)._subparsers._group_actions[0].choices[command_name]
 
 
-@pytest.mark.parametrize("verb", RELEASED)
-def test_every_released_flag_and_abbreviation_is_understood(verb: str) -> None:
+@pytest.mark.parametrize("command_name", RELEASED)
+def test_every_released_flag_and_abbreviation_is_understood(command_name: str) -> None:
     """In each release, an abbreviation stood for the one flag that begins with it, unless an older one had it."""
-    flags = parser_of(verb)._option_string_actions
+    flags = command_parser(command_name)._option_string_actions
     meanings: dict[str, str] = {}
-    released = ["--help"]
-    for added in RELEASED[verb]:
-        released += [f"--{name}" for name in added.split()]
-        for flag in released:
+    released_flags = ["--help"]
+    for added_names in RELEASED[command_name]:
+        released_flags += [f"--{name}" for name in added_names.split()]
+        for flag in released_flags:
             for end in range(3, len(flag) + 1):
-                if flag[:end] == flag or sum(other.startswith(flag[:end]) for other in released) == 1:
+                if flag[:end] == flag or sum(other.startswith(flag[:end]) for other in released_flags) == 1:
                     meanings.setdefault(flag[:end], flag)
     for abbreviation, flag in meanings.items():
-        (today,) = modernize(verb, [flag], flags)
-        assert today.partition("=")[0] in flags
-        assert [*modernize(verb, [abbreviation], flags)] == [today]
+        (current_form,) = modernize(command_name, [flag], flags)
+        assert current_form.partition("=")[0] in flags
+        assert [*modernize(command_name, [abbreviation], flags)] == [current_form]
 
 
 @pytest.mark.parametrize(
-    ("command", "today"),
+    ("command", "current_form"),
     [
         ("segment clip.mp4 --back auto --str=2", "segment clip.mp4 --backend auto --stride=2"),
         ("segment clip.mp4 --background blur", "segment clip.mp4 --background blur"),
@@ -46,8 +46,13 @@ def test_every_released_flag_and_abbreviation_is_understood(verb: str) -> None:
         ("segment --ki=mask", "segment --format=mask"),
     ],
 )
-def test_old_words_become_new_ones(command: str, today: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_old_flags_are_translated_to_current_ones(
+    command: str, current_form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(_aliases, "FLAGS", {**_aliases.FLAGS, "segment --kind": "--format"})
     monkeypatch.setattr(_aliases, "RELEASED", {**RELEASED, "segment": (*RELEASED["segment"], "kind")})
-    verb, *words = command.split()
-    assert [verb, *modernize(verb, words, {"--background", "--output", "--format"})] == today.split()
+    command_name, *words = command.split()
+    assert [
+        command_name,
+        *modernize(command_name, words, {"--background", "--output", "--format"}),
+    ] == current_form.split()

@@ -77,7 +77,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def test_help_names_every_verb_and_imports_nothing_heavy(tmp_path: Path) -> None:
+def test_help_lists_commands_and_imports_nothing_heavy(tmp_path: Path) -> None:
     command = [sys.executable, "-X", "importtime", "-m", "isomer.cli.main", "--help"]
     result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
     assert "segment" in result.stdout
@@ -89,8 +89,8 @@ def test_help_names_every_verb_and_imports_nothing_heavy(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     ("name", "code"), [("isomer_efficientnet_lite0", 0), ("detail", 0), ("isomer_mobilenet_v3", 2)]
 )
-def test_the_command_leaves_with_all_that_it_said_and_its_code(name: str, code: int) -> None:
-    """It ends its process by itself, into pipes, which are written only when they are full or flushed."""
+def test_command_flushes_its_output_and_returns_its_exit_code(name: str, code: int) -> None:
+    """The command exits without Python's shutdown, so it must flush its output pipes itself."""
     command = [sys.executable, "-m", "isomer.cli.main", "models", name]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
     assert result.returncode == code
@@ -98,7 +98,7 @@ def test_the_command_leaves_with_all_that_it_said_and_its_code(name: str, code: 
     assert ("unknown model" in result.stderr) == (code == 2)
 
 
-def test_the_package_itself_is_the_command() -> None:
+def test_python_m_isomer_runs_the_command() -> None:
     result = subprocess.run(
         [sys.executable, "-m", "isomer", "models", "nope"], capture_output=True, text=True, check=False
     )
@@ -107,12 +107,12 @@ def test_the_package_itself_is_the_command() -> None:
 
 
 @pytest.mark.skipif(os.name == "nt", reason="shells there close no streams")
-@pytest.mark.parametrize("closed", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
-def test_closed_streams_disturb_nothing(closed: str, folder: Path) -> None:
-    """Nor does what a library prints get into a file that has the number of a closed stream."""
+@pytest.mark.parametrize("redirections", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
+def test_command_works_with_closed_standard_streams(redirections: str, folder: Path) -> None:
+    """Output of a library must not end up in a file that reuses the descriptor of a closed stream."""
     (folder / "scans").mkdir(exist_ok=True)
     cv2.imwrite(str(folder / "scans" / "0.png"), np.full((32, 32), 255, np.uint8))
-    command = f"'{sys.executable}' -m isomer.cli.main convert scans -o closed.zip {closed}"
+    command = f"'{sys.executable}' -m isomer.cli.main convert scans -o closed.zip {redirections}"
     assert subprocess.run(command, shell=True, cwd=folder, check=False).returncode == 0
     with zipfile.ZipFile(folder / "closed.zip") as archive:
         assert archive.testzip() is None
@@ -129,28 +129,28 @@ def test_a_full_standard_output_gets_one_line() -> None:
 
 @pytest.mark.skipif(sys.platform != "linux", reason="has no such limit, or keeps it not")
 @pytest.mark.parametrize(("mib", "code"), [(600, 2), (2047, 2), (4096, 0)])
-def test_too_few_addresses_are_refused_before_libraries_reserve_them(mib: int, code: int, tmp_path: Path) -> None:
+def test_low_address_space_limit_is_refused_before_libraries_load(mib: int, code: int, tmp_path: Path) -> None:
     command = f"ulimit -v {mib * 1024}; '{sys.executable}' -m isomer synth a.mp4 --size 64x48 --frames 2"
     result = subprocess.run(command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert result.returncode == code
     assert (tmp_path / "a.mp4").exists() == (code == 0)
-    said = [line for line in result.stderr.splitlines() if "warning" not in line]
-    assert [line.partition(";")[0] for line in said] == [
+    error_lines = [line for line in result.stderr.splitlines() if "warning" not in line]
+    assert [line.partition(";")[0] for line in error_lines] == [
         f"isomer: ulimit -v: {mib} MiB of address space is too little"
     ] * (code == 2)
 
 
 @pytest.fixture(scope="module")
-def pictures(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Small and large masks: as a folder, a zip, a video, JSON, maps and a data set."""
+def mask_inputs(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Small and large masks: as a folder, a zip, a video, JSON, saliency maps and a dataset."""
     folder = tmp_path_factory.mktemp("pictures")
     for name, side in (("small", 32), ("large", 64)):
-        for place in (f"{name}/masks", f"{name}/maps/s", f"{name}/set/JPEGImages/s", f"{name}/set/Annotations/s"):
-            (folder / place).mkdir(parents=True)
+        for subfolder in (f"{name}/masks", f"{name}/maps/s", f"{name}/set/JPEGImages/s", f"{name}/set/Annotations/s"):
+            (folder / subfolder).mkdir(parents=True)
             for index in range(3):
                 mask = np.zeros((side, side), np.uint8)
                 mask[8:20, 8 + index : 20 + index] = 255
-                cv2.imwrite(str(folder / place / f"{index}.png"), mask)
+                cv2.imwrite(str(folder / subfolder / f"{index}.png"), mask)
         for suffix in (".zip", ".mkv", ".json"):
             assert main(["convert", str(folder / name / "masks"), "-o", str(folder / name / f"m{suffix}"), "-q"]) == 0
     return folder
@@ -172,16 +172,16 @@ def pictures(tmp_path_factory: pytest.TempPathFactory) -> Path:
         "predict large/set -o out --backend torch --size 64",
     ],
 )
-def test_every_verb_that_reads_pictures_has_the_same_limit(command: str, run: Run, pictures: Path) -> None:
-    limited = run(*command.split(), "--max-pixels", "1024", cwd=pictures)
-    said = limited.err + limited.out
-    assert limited.code == (1 if command.startswith("prepare") else 2)  # which leaves out what is no good
-    assert "1024 pixels" in said
-    assert "large" in said
-    assert not list(pictures.glob("out*")) or command.startswith(("prepare", "predict"))
+def test_max_pixels_applies_to_every_command_that_reads_images(command: str, run: Run, mask_inputs: Path) -> None:
+    result = run(*command.split(), "--max-pixels", "1024", cwd=mask_inputs)
+    output = result.err + result.out
+    assert result.code == (1 if command.startswith("prepare") else 2)  # prepare skips bad sequences
+    assert "1024 pixels" in output
+    assert "large" in output
+    assert not list(mask_inputs.glob("out*")) or command.startswith(("prepare", "predict"))
 
 
-def test_the_limit_of_pixels_can_be_higher_than_it_is_by_itself(run: Run, tmp_path: Path) -> None:
+def test_max_pixels_can_be_raised_above_the_default(run: Run, tmp_path: Path) -> None:
     (tmp_path / "masks").mkdir()
     cv2.imwrite(str(tmp_path / "masks" / "0.png"), np.zeros((8200, 8200), np.uint8))
     assert run("convert", "masks", "-o", "out", cwd=tmp_path).err.endswith(
@@ -190,7 +190,7 @@ def test_the_limit_of_pixels_can_be_higher_than_it_is_by_itself(run: Run, tmp_pa
     assert run("convert", "masks", "-o", "out", "--max-pixels", "67240000", cwd=tmp_path).code == 0
 
 
-def test_names_that_the_terminal_cannot_show_are_said_in_escapes(folder: Path) -> None:
+def test_file_names_that_the_terminal_cannot_encode_are_escaped(folder: Path) -> None:
     (folder / "scans").mkdir(exist_ok=True)
     cv2.imwrite(str(folder / "scans" / "0.png"), np.full((32, 32), 255, np.uint8))
     command = [sys.executable, "-m", "isomer.cli.main", "convert", "scans", "-o", "日本.zip"]
@@ -199,7 +199,7 @@ def test_names_that_the_terminal_cannot_show_are_said_in_escapes(folder: Path) -
     assert (result.returncode, result.stdout) == (0, b"1 frames: wrote \\u65e5\\u672c.zip\n")
 
 
-def test_segment_writes_an_overlay_next_to_the_video_and_says_so(run: Run, folder: Path) -> None:
+def test_segment_writes_an_overlay_next_to_the_video_and_prints_its_name(run: Run, folder: Path) -> None:
     result = run("segment", "clip.mp4", "--model", "random.safetensors", cwd=folder)
     assert result.code == 0, result.err
     assert "4 frames" in result.out
@@ -222,24 +222,24 @@ def test_segment_writes_several_outputs_into_a_folder(run: Run, folder: Path, tm
     assert (tmp_path / "clip_cutout.webm").stat().st_size > 0
 
 
-def test_an_anamorphic_video_gets_outputs_of_its_shape(run: Run, folder: Path, tmp_path: Path) -> None:
+def test_outputs_of_an_anamorphic_video_keep_its_aspect_ratio(run: Run, folder: Path, tmp_path: Path) -> None:
     write_clip(tmp_path / "dv.mp4", frames=3, size=(720, 576), aspect="64/45")
-    kinds = ["overlay", "mask", "prores", "cutout"]
+    formats = ["overlay", "mask", "prores", "cutout"]
     result = run(
-        "segment", "dv.mp4", "-o", tmp_path, "--output", *kinds, "--size", 64,
+        "segment", "dv.mp4", "-o", tmp_path, "--output", *formats, "--size", 64,
         "--model", folder / "random.safetensors", cwd=tmp_path,
     )  # fmt: skip
     assert result.code == 0, result.err
-    found = {}
+    geometries = {}
     for path in tmp_path.glob("dv_*"):
         with av.open(str(path)) as container:
             stream = container.streams.video[0]
-            found[path.name] = (stream.width, stream.height, str(stream.sample_aspect_ratio))
-    assert found == {
+            geometries[path.name] = (stream.width, stream.height, str(stream.sample_aspect_ratio))
+    assert geometries == {
         "dv_overlay.mp4": (720, 576, "64/45"),
         "dv_mask.mp4": (720, 576, "64/45"),
         "dv_cutout.mov": (720, 576, "64/45"),
-        "dv_cutout.webm": (1024, 576, "1"),  # FFmpeg's WebM cannot say it
+        "dv_cutout.webm": (1024, 576, "1"),  # FFmpeg's WebM cannot store the aspect ratio
     }
 
 
@@ -280,10 +280,10 @@ BAD = {
 def test_predict_refuses_bad_input_before_it_loads_the_model(
     run: Run, folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, arguments: list[str], message: str
 ) -> None:
-    def loading(*_: object, **__: object) -> None:
+    def fail_on_load(*_: object, **__: object) -> None:
         raise AssertionError("the model was loaded")
 
-    monkeypatch.setattr("isomer.segment.Segmenter", loading)
+    monkeypatch.setattr("isomer.segment.Segmenter", fail_on_load)
     (tmp_path / "dataset" / "camel").mkdir(parents=True)
     cv2.imwrite(str(tmp_path / "dataset" / "camel" / "0.png"), np.zeros((32, 32, 3), np.uint8))
     (tmp_path / "mixed").mkdir()
@@ -311,26 +311,26 @@ def test_bad_input_gets_one_line_and_exit_code_2_and_writes_nothing(run: Run, fo
 
 
 def test_a_truncated_video_is_processed_as_far_as_it_goes(run: Run, folder: Path, tmp_path: Path) -> None:
-    whole = tmp_path / "long.mkv"
-    write_clip(whole, frames=60)
-    cut = tmp_path / "cut.mkv"
-    cut.write_bytes(whole.read_bytes()[: whole.stat().st_size * 2 // 3])
+    full_video = tmp_path / "long.mkv"
+    write_clip(full_video, frames=60)
+    truncated_video = tmp_path / "cut.mkv"
+    truncated_video.write_bytes(full_video.read_bytes()[: full_video.stat().st_size * 2 // 3])
     with pytest.warns(DamagedVideoWarning, match=r"cut.mkv: damaged after \d+ frames"):
         result = run("segment", "cut.mkv", "--model", folder / "random.safetensors", "--size", 64, "-q", cwd=tmp_path)
     assert result.code == 0, result.err
     assert (tmp_path / "cut_overlay.mp4").exists()
 
 
-def test_quiet_says_nothing_and_json_nothing_else(run: Run, folder: Path, tmp_path: Path) -> None:
+def test_quiet_prints_nothing_and_json_prints_only_json(run: Run, folder: Path, tmp_path: Path) -> None:
     command = ["segment", folder / "clip.mp4", "-o", tmp_path / "o.mp4", "--model", folder / "random.safetensors"]
     quiet = run(*command, "--backend", "torch", "-q", cwd=tmp_path)
     assert quiet == (0, "", "")
-    said = json.loads(run(*command, "--json", cwd=tmp_path).out)
-    assert said == {"outputs": [str(tmp_path / "o.mp4")], "frames": 4, "seconds": said["seconds"]}
-    assert said["seconds"] > 0
+    summary = json.loads(run(*command, "--json", cwd=tmp_path).out)
+    assert summary == {"outputs": [str(tmp_path / "o.mp4")], "frames": 4, "seconds": summary["seconds"]}
+    assert summary["seconds"] > 0
 
 
-def test_predict_says_each_sequence_or_all_as_json(run: Run, folder: Path, tmp_path: Path) -> None:
+def test_predict_prints_a_line_per_sequence_or_json(run: Run, folder: Path, tmp_path: Path) -> None:
     for name in ("camel", "dog"):
         (tmp_path / "data" / name).mkdir(parents=True)
         for index in range(2):
@@ -341,24 +341,24 @@ def test_predict_says_each_sequence_or_all_as_json(run: Run, folder: Path, tmp_p
         "dog: 2 maps written in maps/dog",
         "4 maps of 2 sequences in maps",
     ]
-    said = json.loads(run(*command, "--ahead", "0", "--json", cwd=tmp_path).out)
-    assert said["sequences"] == [
+    summary = json.loads(run(*command, "--ahead", "0", "--json", cwd=tmp_path).out)
+    assert summary["sequences"] == [
         {"name": name, "folder": f"maps/{name}", "frames": 2, "skipped": True} for name in ("camel", "dog")
     ]
     assert run(*command, "-q", cwd=tmp_path).out == ""
     assert "other options" in run(*command, "--views", "2", cwd=tmp_path).err
 
 
-@pytest.mark.parametrize(("option", "more"), [([], False), (["-v"], True)])
-def test_verbose_tells_more_and_where_an_error_came_from(option: list[str], more: bool, folder: Path) -> None:
+@pytest.mark.parametrize(("option", "is_verbose"), [([], False), (["-v"], True)])
+def test_verbose_prints_debug_messages_and_the_traceback(option: list[str], is_verbose: bool, folder: Path) -> None:
     command = [sys.executable, "-m", "isomer.cli.main", "segment", "one.mp4", *option]
-    failed = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    assert failed.returncode == 2
-    *lines, last = failed.stderr.splitlines()
-    assert last.startswith("isomer: one.mp4: has only one frame")
-    assert ("isomer: one.mp4: 96 x 64 pixels, 1 frames, 24 a second" in lines) == more
-    assert any("Traceback" in line for line in lines) == more
-    assert more or not lines
+    process = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    assert process.returncode == 2
+    *lines, last_line = process.stderr.splitlines()
+    assert last_line.startswith("isomer: one.mp4: has only one frame")
+    assert ("isomer: one.mp4: 96 x 64 pixels, 1 frames, 24 a second" in lines) == is_verbose
+    assert any("Traceback" in line for line in lines) == is_verbose
+    assert is_verbose or not lines
 
 
 @pytest.mark.parametrize(
@@ -385,10 +385,10 @@ def test_verbose_tells_more_and_where_an_error_came_from(option: list[str], more
         (["segment", "a.mp4", "--size"], "--size: expected one argument; see isomer segment --help"),
         *(
             (
-                [*verb.split(), "https://videos.example/a.mp4"],
-                f"{name}https://videos.example/a.mp4: is a URL, not a file; download it first{see}",
+                [*command_name.split(), "https://videos.example/a.mp4"],
+                f"{name}https://videos.example/a.mp4: is a URL, not a file; download it first{help_hint}",
             )
-            for verb, name, see in (
+            for command_name, name, help_hint in (
                 ("segment", "INPUT: ", "; see isomer segment --help"),
                 ("convert", "INPUT: ", "; see isomer convert --help"),
                 ("predict -o out", "DATASET: ", "; see isomer predict --help"),
@@ -402,23 +402,21 @@ def test_verbose_tells_more_and_where_an_error_came_from(option: list[str], more
         ),
     ],
 )
-def test_what_is_not_understood_gets_one_line(
-    arguments: list[str], message: str, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_usage_errors_get_one_line(arguments: list[str], message: str, capsys: pytest.CaptureFixture[str]) -> None:
     try:
         code = main(arguments)
-    except SystemExit as leaving:
-        code = leaving.code
+    except SystemExit as system_exit:
+        code = system_exit.code
     assert code == 2
     assert capsys.readouterr().err == f"isomer: {message}\n"
 
 
-def test_a_misspelt_output_is_answered_by_what_is_meant(capsys: pytest.CaptureFixture[str]) -> None:
+def test_misspelled_format_gets_a_suggestion(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
         main(["segment", "clip.mp4", "--output", "masks", "ovelay"])
-    said = capsys.readouterr().err
-    assert said.startswith("isomer: --format: ovelay: no such format (did you mean overlay?); use overlay, mask")
-    assert said.count("\n") == 1
+    stderr = capsys.readouterr().err
+    assert stderr.startswith("isomer: --format: ovelay: no such format (did you mean overlay?); use overlay, mask")
+    assert stderr.count("\n") == 1
 
 
 @pytest.mark.parametrize(
@@ -431,13 +429,13 @@ def test_help_and_version_need_no_dashes(words: str, answer: str, capsys: pytest
     assert capsys.readouterr().out.startswith(answer)
 
 
-def test_the_command_alone_lists_its_verbs(capsys: pytest.CaptureFixture[str]) -> None:
+def test_isomer_without_arguments_lists_the_commands(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
         main([])
-    said = capsys.readouterr()
-    assert said.out == ""
-    assert said.err.startswith("usage: isomer")
-    assert "\n    segment " in said.err
+    captured = capsys.readouterr()
+    assert captured.out == ""
+    assert captured.err.startswith("usage: isomer")
+    assert "\n    segment " in captured.err
 
 
 @pytest.mark.parametrize(
@@ -456,38 +454,38 @@ def test_options_and_arguments_go_in_any_order(words: list[str]) -> None:
 
 
 @pytest.mark.parametrize("words", ["-q -- -clip.mp4", "--output masks -q -- -clip.mp4", "-q --size 64 -- -clip.mp4"])
-def test_a_name_behind_two_dashes_may_begin_with_one(words: str) -> None:
+def test_file_name_after_two_dashes_may_start_with_a_dash(words: str) -> None:
     arguments = build_parser("segment").parse_args(["segment", *words.split()])
     assert (arguments.input, arguments.quiet) == (Path("-clip.mp4"), True)
 
 
-@pytest.mark.parametrize("verb", ["completion", "export", "prune", "train"])
-def test_a_missing_package_is_said_before_missing_arguments(
-    verb: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize("command_name", ["completion", "export", "prune", "train"])
+def test_missing_package_is_reported_before_missing_arguments(
+    command_name: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
-    assert main([verb]) == 2
-    said = capsys.readouterr().err
-    assert said.startswith(f"isomer: isomer {verb}: needs ")
-    assert "pip install" in said
+    assert main([command_name]) == 2
+    stderr = capsys.readouterr().err
+    assert stderr.startswith(f"isomer: isomer {command_name}: needs ")
+    assert "pip install" in stderr
     with pytest.raises(SystemExit, match="0"):
-        main([verb, "--help"])
+        main([command_name, "--help"])
 
 
-def test_a_shell_completes_verbs_options_and_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bash_completes_commands_options_and_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     pytest.importorskip("shtab", reason="needs the extra completion")
     bash = shutil.which("bash") or pytest.skip("no bash here")
     assert main(["completion", "bash"]) == 0
     (tmp_path / "script").write_text(capsys.readouterr().out)
 
-    def completed(*words: str) -> list[str]:
+    def complete(*words: str) -> list[str]:
         line = " ".join(f"'{word}'" for word in ("isomer", *words))
-        ask = f". ./script; COMP_WORDS=({line}); COMP_CWORD={len(words)}; _shtab_isomer; echo ${{COMPREPLY[@]}}"
-        return subprocess.run([bash, "-c", ask], cwd=tmp_path, capture_output=True, text=True).stdout.split()
+        script = f". ./script; COMP_WORDS=({line}); COMP_CWORD={len(words)}; _shtab_isomer; echo ${{COMPREPLY[@]}}"
+        return subprocess.run([bash, "-c", script], cwd=tmp_path, capture_output=True, text=True).stdout.split()
 
-    assert completed("seg") == ["segment"]
-    assert completed("live", "--th") == ["--threshold"]
-    assert completed("batch", "--flow", "") == ["dis", "raft"]
-    assert completed("segment", "--format", "mas") == ["mask", "masks"]
+    assert complete("seg") == ["segment"]
+    assert complete("live", "--th") == ["--threshold"]
+    assert complete("batch", "--flow", "") == ["dis", "raft"]
+    assert complete("segment", "--format", "mas") == ["mask", "masks"]
     (tmp_path / "clip.mp4").touch()
-    assert completed("segment", "cl") == ["clip.mp4"]
+    assert complete("segment", "cl") == ["clip.mp4"]

@@ -1,4 +1,4 @@
-"""A signal that ends a command leaves nothing half-written, whatever the verb."""
+"""A signal that ends a command leaves nothing half-written, in every command."""
 
 from __future__ import annotations
 
@@ -41,52 +41,56 @@ def folder(weights: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pa
 
 
 @pytest.fixture(params=[signal.SIGTERM, signal.SIGHUP])
-def number(request: pytest.FixtureRequest) -> Iterator[signal.Signals]:
-    """A signal, of which this process has the answer back afterwards."""
-    before = signal.signal(request.param, signal.SIG_DFL)  # nohup has it ignored
+def signal_number(request: pytest.FixtureRequest) -> Iterator[signal.Signals]:
+    """Yield a signal with its default handler, and restore the previous handler afterwards."""
+    previous_handler = signal.signal(request.param, signal.SIG_DFL)  # nohup ignores it
     yield request.param
-    signal.signal(request.param, before)
+    signal.signal(request.param, previous_handler)
 
 
 @pytest.fixture
-def hidden(number: signal.Signals, monkeypatch: pytest.MonkeyPatch) -> list[Path]:
-    """Send the signal, and once more, whenever a hidden file or folder has been made; they are in the list."""
-    made: list[Path] = []
+def partial_paths(signal_number: signal.Signals, monkeypatch: pytest.MonkeyPatch) -> list[Path]:
+    """Send the signal twice whenever a partial file or folder is created; return the list of their paths."""
+    paths: list[Path] = []
 
-    def sending(make: str) -> None:
-        original = getattr(FileTransaction, make)
+    def patch_method(method_name: str) -> None:
+        original = getattr(FileTransaction, method_name)
 
-        def wrapped(self: FileTransaction, path: Path) -> Path:
-            made.append(original(self, path))
-            assert made[-1].exists()
+        def create_and_signal(self: FileTransaction, path: Path) -> Path:
+            paths.append(original(self, path))
+            assert paths[-1].exists()
             try:
-                signal.raise_signal(number)
+                signal.raise_signal(signal_number)
             finally:
-                signal.raise_signal(number)
-            return made[-1]
+                signal.raise_signal(signal_number)
+            return paths[-1]
 
-        monkeypatch.setattr(FileTransaction, make, wrapped)
+        monkeypatch.setattr(FileTransaction, method_name, create_and_signal)
 
-    for make in ("file", "folder"):
-        sending(make)
-    return made
+    for method_name in ("file", "folder"):
+        patch_method(method_name)
+    return paths
 
 
-@pytest.mark.parametrize("verb", COMMANDS)
-def test_nothing_half_written_is_left(
-    verb: str, number: signal.Signals, hidden: list[Path], folder: Path, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize("command", COMMANDS)
+def test_signal_leaves_no_partial_files(
+    command: str,
+    signal_number: signal.Signals,
+    partial_paths: list[Path],
+    folder: Path,
+    capsys: pytest.CaptureFixture[str],
 ) -> None:
     before = sorted(folder.rglob("*"))
-    assert main([verb, *COMMANDS[verb]]) == 128 + number
-    assert capsys.readouterr().err.splitlines()[-1] == f"isomer: ended by {number.name}"
-    assert len(hidden) == 1
+    assert main([command, *COMMANDS[command]]) == 128 + signal_number
+    assert capsys.readouterr().err.splitlines()[-1] == f"isomer: ended by {signal_number.name}"
+    assert len(partial_paths) == 1
     assert [path for path in sorted(folder.rglob("*")) if path not in before and path.name.startswith(".")] == []
-    assert signal.getsignal(number) is signal.SIG_DFL
+    assert signal.getsignal(signal_number) is signal.SIG_DFL
 
 
-def test_what_is_ignored_stays_so(number: signal.Signals, hidden: list[Path], folder: Path) -> None:
-    """As `nohup` has it."""
-    signal.signal(number, signal.SIG_IGN)
+def test_ignored_signal_stays_ignored(signal_number: signal.Signals, partial_paths: list[Path], folder: Path) -> None:
+    """For example under `nohup`."""
+    signal.signal(signal_number, signal.SIG_IGN)
     assert main(["convert", *COMMANDS["convert"]]) == 0
-    assert len(hidden) == 1
+    assert len(partial_paths) == 1
     assert (folder / "out" / "masks.mp4").exists()

@@ -19,7 +19,7 @@ def test_the_help_of_segment_fits_a_screen(capsys: pytest.CaptureFixture[str], m
     assert max(map(len, lines)) <= 80
 
 
-def test_all_options_are_in_the_whole_help(capsys: pytest.CaptureFixture[str]) -> None:
+def test_help_all_lists_every_option(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="0"):
         main(["segment", "--help-all"])
     text = capsys.readouterr().out

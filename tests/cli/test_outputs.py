@@ -90,12 +90,14 @@ def test_a_name_with_blanks_needs_quotes(words: str, folder: Path, capsys: pytes
     assert "isomer: my clip.mp4: has blanks; put it in quotes" in capsys.readouterr().err
 
 
-def test_times_without_a_unit_are_named_as_frames(folder: Path, caplog: pytest.LogCaptureFixture) -> None:
+def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
+    folder: Path, caplog: pytest.LogCaptureFixture
+) -> None:
     assert main(["clip.mp4", "--start", "1", "--end", "2", "--size", "64"]) == 0
     assert "numbers alone are frame indices; for seconds, write --start 1s --end 2s" in caplog.text
 
 
-def test_an_image_beside_the_video_is_meant_as_background(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_image_argument_gets_a_hint_to_use_background(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     cv2.imwrite("my beach.jpg", np.zeros((32, 32, 3), np.uint8))
     for words in (["clip.mp4", "my beach.jpg"], ["my beach.jpg", "clip.mp4"]):
         with pytest.raises(SystemExit, match="2"):
@@ -148,7 +150,9 @@ def test_every_command_asks_before_it_replaces_a_file(
     assert {file.read_text() for file in folder.glob("mine*")} == {"mine"}
 
 
-def test_images_of_the_user_are_asked_about_too(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_folder_with_images_of_the_user_is_not_replaced_without_a_yes(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     for name in ("photos", "masks"):
         (folder / name).mkdir()
         cv2.imwrite(str(folder / name / "0.png"), np.full((32, 32), 255, np.uint8))

@@ -39,7 +39,7 @@ def report(capsys: Capture) -> dict:
     capsys.readouterr()
     code = main(["doctor", "--json"])
     output = json.loads(capsys.readouterr().out)
-    states = {name: found["state"] for name, found in output["findings"].items()}
+    states = {name: finding["state"] for name, finding in output["findings"].items()}
     assert output["wrong"] == [name for name, state in states.items() if state == "wrong"]
     assert code == (1 if output["wrong"] else 0)
     return output
@@ -70,16 +70,16 @@ def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
 def test_json_report_has_details(capsys: Capture, cache: Path) -> None:
     output = report(capsys)
     assert output["isomer"] == isomer.__version__
-    found = output["findings"]
-    assert found["packages"]["details"]["versions"]["numpy"] == np.__version__
-    assert {"openvino", "onnx", "torch"} == set(BACKENDS[1:]) <= set(found)
+    findings = output["findings"]
+    assert findings["packages"]["details"]["versions"]["numpy"] == np.__version__
+    assert {"openvino", "onnx", "torch"} == set(BACKENDS[1:]) <= set(findings)
     for name in BACKENDS[1:]:
-        if found[name]["state"] == "ok":
-            assert found[name]["details"]["similarity"] >= 0.99
-            assert found[name]["details"]["difference"] <= 0.004  # of 8-bit integers
-    assert found["cache"]["details"]["folder"] == str(cache)
-    assert found["cache"]["details"]["bytes"] == sum(f.stat().st_size for f in cache.rglob("*") if f.is_file())
-    assert found["limits"]["details"]["open_files"] == machine.open_file_limit()
+        if findings[name]["state"] == "ok":
+            assert findings[name]["details"]["similarity"] >= 0.99
+            assert findings[name]["details"]["difference"] <= 0.004  # of 8-bit integers
+    assert findings["cache"]["details"]["folder"] == str(cache)
+    assert findings["cache"]["details"]["bytes"] == sum(f.stat().st_size for f in cache.rglob("*") if f.is_file())
+    assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()
 
 
 def test_stored_maps_match_the_rendered_scene() -> None:
@@ -98,9 +98,9 @@ def test_self_test_detects_wrong_warping(monkeypatch: Patch, user: str) -> None:
         return np.repeat(other[:1], len(flow), axis=0)
 
     monkeypatch.setattr(f"isomer.{user}.warp_backward", repeat_first_row)
-    found = self_test.check_backend("openvino")
-    assert found.state is CheckState.wrong
-    assert "masks are wrong" in found.message
+    result = self_test.check_backend("openvino")
+    assert result.state is CheckState.wrong
+    assert "masks are wrong" in result.message
 
 
 def test_missing_backends_are_reported_with_the_command_that_installs_them(capsys: Capture, monkeypatch: Patch) -> None:
@@ -108,7 +108,7 @@ def test_missing_backends_are_reported_with_the_command_that_installs_them(capsy
     output = report(capsys)
     assert [output["findings"][name]["state"] for name in BACKENDS[1:]] == ["absent"] * 3
     assert output["findings"]["onnx"]["says"] == f"needs onnxruntime; {how_to_install('onnx')}"
-    assert output["wrong"] == ["runtime"]  # for nothing runs the network then
+    assert output["wrong"] == ["runtime"]  # no backend can run the network
 
 
 @pytest.fixture
@@ -119,15 +119,15 @@ def damaged_pyav(tmp_path: Path) -> dict[str, str]:
     return os.environ | {"PYTHONPATH": path}
 
 
-def command(*arguments: str, environment: dict[str, str]) -> subprocess.CompletedProcess[str]:
+def run_command(*arguments: str, environment: dict[str, str]) -> subprocess.CompletedProcess[str]:
     start = [sys.executable, "-m", "isomer.cli.main"]
     return subprocess.run([*start, *arguments], env=environment, capture_output=True, text=True, check=False)
 
 
 def test_damaged_package_does_not_stop_the_other_checks(damaged_pyav: dict[str, str]) -> None:
-    done = command("doctor", environment=damaged_pyav)
-    assert (done.returncode, done.stderr) == (1, "")
-    lines = done.stdout.splitlines()
+    process = run_command("doctor", environment=damaged_pyav)
+    assert (process.returncode, process.stderr) == (1, "")
+    lines = process.stdout.splitlines()
     assert "failed  packages  ImportError: libavcodec.so.62: cannot open shared object file" in lines
     assert any(line.startswith("ok      opencv") for line in lines)
     assert any(line.startswith("ok      limits") for line in lines)
@@ -135,9 +135,9 @@ def test_damaged_package_does_not_stop_the_other_checks(damaged_pyav: dict[str, 
 
 
 def test_other_commands_suggest_the_doctor(damaged_pyav: dict[str, str]) -> None:
-    done = command("segment", "clip.mp4", environment=damaged_pyav)
-    assert done.returncode == 2
-    assert done.stderr == "isomer: libavcodec.so.62: cannot open shared object file; run isomer doctor\n"
+    process = run_command("segment", "clip.mp4", environment=damaged_pyav)
+    assert process.returncode == 2
+    assert process.stderr == "isomer: libavcodec.so.62: cannot open shared object file; run isomer doctor\n"
 
 
 def install(folder: Path, name: str, version: str) -> None:
@@ -149,16 +149,18 @@ def install(folder: Path, name: str, version: str) -> None:
 
 @pytest.mark.usefixtures("no_self_test")
 def test_two_opencv_packages_give_a_warning(tmp_path: Path, capsys: Capture, monkeypatch: Patch) -> None:
-    installed = next(name for name in installation._OPENCVS if installation._version(name))
-    other = next(name for name in installation._OPENCVS if not installation._version(name))
-    install(tmp_path, other, "4.12.0.88")
+    installed_name = next(name for name in installation._OPENCVS if installation._version(name))
+    other_name = next(name for name in installation._OPENCVS if not installation._version(name))
+    install(tmp_path, other_name, "4.12.0.88")
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.warns(UserWarning, match=r'overwrite each other.s files; .*pip install ".+"; run isomer doctor'):
         assert main(["segment", "missing.mp4"]) == 2
-    found = report(capsys)["findings"]["opencv"]
-    assert found["state"] == "wrong"
-    assert found["says"].startswith(f"{cv2.__version__}, from {installed} {installation._version(installed)}: ")
-    assert other in found["says"]
+    finding = report(capsys)["findings"]["opencv"]
+    assert finding["state"] == "wrong"
+    assert finding["says"].startswith(
+        f"{cv2.__version__}, from {installed_name} {installation._version(installed_name)}: "
+    )
+    assert other_name in finding["says"]
 
 
 @pytest.mark.parametrize("spec", [None, ModuleSpec("cv2", None)], ids=["nothing", "a folder without code"])
@@ -174,7 +176,7 @@ def test_remains_of_opencv_are_refused(capsys: Capture, monkeypatch: Patch, spec
 
 def test_version_comparison_matches_pip() -> None:
     specifiers = pytest.importorskip("packaging.specifiers", reason="needs packaging")
-    for needed in (">=4.10,<6", "<3,>=2.0", ">=2025.0,<2027", ">=8", ""):
+    for requirement in (">=4.10,<6", "<3,>=2.0", ">=2025.0,<2027", ">=8", ""):
         for version in (
             "4.9.0.80",
             "4.10",
@@ -187,7 +189,9 @@ def test_version_comparison_matches_pip() -> None:
             "2026.4.1",
             "2027",
         ):
-            assert installation._is_supported(version, needed) == specifiers.SpecifierSet(needed).contains(version)
+            assert installation._is_supported(version, requirement) == specifiers.SpecifierSet(requirement).contains(
+                version
+            )
 
 
 @pytest.mark.usefixtures("no_self_test")
@@ -207,20 +211,20 @@ def test_unsupported_versions_are_reported(capsys: Capture, monkeypatch: Patch) 
 def test_missing_codecs_are_reported(monkeypatch: Patch) -> None:
     assert installation.check_codecs().state is CheckState.ok
     monkeypatch.setattr(av, "codecs_available", av.codecs_available - {"libvpx-vp9", "libdav1d", "libaom-av1"})
-    found = installation.check_codecs()
-    assert found.state is CheckState.wrong
-    assert found.message.startswith("FFmpeg cannot write VP9 and cannot read AV1; run: pip install ")
+    result = installation.check_codecs()
+    assert result.state is CheckState.wrong
+    assert result.message.startswith("FFmpeg cannot write VP9 and cannot read AV1; run: pip install ")
 
 
 def test_checked_encoders_match_the_output_formats(tmp_path: Path) -> None:
     codecs = {"h264": "H.264", "hevc": "HEVC", "vp9": "VP9", "prores": "ProRes", "webp": "WebP", "gif": "GIF"}
-    written = segment_video(self_test._CLIP, tmp_path, formats=list(OUTPUT_FORMATS), device="cpu", size=64).outputs
-    found = set()
-    for path in written:
+    outputs = segment_video(self_test._CLIP, tmp_path, formats=list(OUTPUT_FORMATS), device="cpu", size=64).outputs
+    used_codecs = set()
+    for path in outputs:
         if path.suffix not in ("", ".zip", ".json", ".xml"):
             with av.open(str(path)) as container:
-                found.add(codecs[container.streams.video[0].codec_context.name])
-    assert found | {"AAC", "Opus"} == set(installation._ENCODERS)  # the clip is silent
+                used_codecs.add(codecs[container.streams.video[0].codec_context.name])
+    assert used_codecs | {"AAC", "Opus"} == set(installation._ENCODERS)  # the clip is silent
 
 
 @pytest.mark.usefixtures("no_self_test")
@@ -237,20 +241,20 @@ def gpu_driver(monkeypatch: Patch) -> None:
 
 def test_gpu_without_pytorch_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:
     monkeypatch.setattr("isomer.doctor.machine.find_spec", lambda name: None)
-    found = check_gpu()
-    assert found.state is CheckState.absent
-    assert found.message == f"there is a GPU driver, but not PyTorch; {how_to_install('torch')}"
+    result = check_gpu()
+    assert result.state is CheckState.absent
+    assert result.message == f"there is a GPU driver, but not PyTorch; {how_to_install('torch')}"
 
 
 @pytest.mark.parametrize(
-    ("built_for", "state", "says"),
+    ("cuda_version", "state", "message"),
     [
         (None, CheckState.absent, "is built without GPU support"),
         ("12.8", CheckState.wrong, "cannot use it: The NVIDIA driver on your system is too old (found version 11040)."),
     ],
 )
 def test_unusable_gpu_is_reported_with_the_reason(
-    gpu_driver: None, monkeypatch: Patch, built_for: str | None, state: CheckState, says: str
+    gpu_driver: None, monkeypatch: Patch, cuda_version: str | None, state: CheckState, message: str
 ) -> None:
     torch = pytest.importorskip("torch", reason="needs PyTorch")
 
@@ -258,12 +262,12 @@ def test_unusable_gpu_is_reported_with_the_reason(
         raise RuntimeError("The NVIDIA driver on your system is too old (found version 11040).\nPlease update it.")
 
     monkeypatch.setattr("isomer.runtime.pytorch.best_device", lambda: "cpu")
-    monkeypatch.setattr(torch.version, "cuda", built_for)
+    monkeypatch.setattr(torch.version, "cuda", cuda_version)
     monkeypatch.setattr(torch.version, "hip", None)
     monkeypatch.setattr(torch.cuda, "init", refuse)
-    found = check_gpu()
-    assert found.state is state
-    assert says in found.message
+    result = check_gpu()
+    assert result.state is state
+    assert message in result.message
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="sets Linux's limits")
@@ -271,12 +275,12 @@ def test_limits_match_ulimit() -> None:
     limits = "machine.open_file_limit(), machine.file_size_limit(), machine.memory_limit()"
     code = f"from isomer.runtime import machine; print({limits})"
     shell = f"ulimit -n 123; ulimit -f 2048; ulimit -v 4000000; exec {sys.executable} -c '{code}'"
-    done = subprocess.run(["bash", "-c", shell], capture_output=True, text=True, check=True)
-    assert done.stdout.split() == ["123", str(2048 * 1024), str(4_000_000 * 1024)]
+    process = subprocess.run(["bash", "-c", shell], capture_output=True, text=True, check=True)
+    assert process.stdout.split() == ["123", str(2048 * 1024), str(4_000_000 * 1024)]
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads Linux's files")
-def test_memory_limit_of_a_container(tmp_path: Path, monkeypatch: Patch) -> None:
+def test_memory_limit_follows_the_limit_of_a_container(tmp_path: Path, monkeypatch: Patch) -> None:
     lines = dict(line.split(":") for line in Path("/proc/meminfo").read_text().splitlines())
     physical = int(lines["MemTotal"].split()[0]) * 1024
     file = tmp_path / "memory.max"
