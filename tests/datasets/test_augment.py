@@ -75,15 +75,15 @@ def test_crops_are_inside_the_frame(seed: int, source_size: tuple[int, int], siz
 def test_degrade_changes_both_frames_alike_except_for_noise() -> None:
     rng = np.random.default_rng(0)
     image = cv2.resize(rng.uniform(0, 255, (10, 10, 3)), (64, 64)).astype(np.uint8)
-    changed, same_light = 0, 0
+    changed_count, same_light_count = 0, 0
     for seed in range(60):
         first, second = degrade(np.random.default_rng(seed), image, image)
         assert first.shape == image.shape
         assert first.dtype == np.uint8
-        changed += np.abs(first.astype(int) - image).mean() > 2
-        same_light += np.abs(first.mean((0, 1)) - second.mean((0, 1))).max() < 1
-    assert changed > 50
-    assert same_light == 60
+        changed_count += np.abs(first.astype(int) - image).mean() > 2
+        same_light_count += np.abs(first.mean((0, 1)) - second.mean((0, 1))).max() < 1
+    assert changed_count > 50
+    assert same_light_count == 60
 
 
 @given(seeds)

@@ -18,12 +18,12 @@ flows = hnp.arrays(np.float32, st.tuples(st.integers(1, 6), st.integers(1, 6), s
 
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(flows)
-def test_vectors_come_back_to_half_a_step(tmp_path: Path, flow: np.ndarray) -> None:
+def test_flow_round_trips_within_half_a_quantization_step(tmp_path: Path, flow: np.ndarray) -> None:
     write_kitti_flow(tmp_path / "f.png", flow)
     assert np.abs(read_kitti_flow(tmp_path / "f.png") - flow).max() <= 1 / 128 + 1e-5
 
 
-def test_the_file_is_that_of_the_kitti_devkit(tmp_path: Path) -> None:
+def test_file_format_matches_the_kitti_devkit(tmp_path: Path) -> None:
     """The devkit: u = (R - 2^15) / 64, v = (G - 2^15) / 64, valid = B > 0."""
     flow = np.zeros((2, 3, 2), np.float32)
     flow[1, 2] = (3.25, -7.5)
@@ -32,7 +32,7 @@ def test_the_file_is_that_of_the_kitti_devkit(tmp_path: Path) -> None:
     assert ((red - 2**15) / 64, (green - 2**15) / 64, blue) == (3.25, -7.5, 1)
 
 
-def test_invalid_vectors_are_no_motion(tmp_path: Path) -> None:
+def test_invalid_vectors_are_read_as_zero(tmp_path: Path) -> None:
     levels = np.full((1, 2, 3), 40000, np.uint16)
     levels[0, 0, 0] = 0
     cv2.imwrite(str(tmp_path / "f.png"), levels)

@@ -26,9 +26,9 @@ def lay_out(root: Path, layout: str, *names: str) -> None:
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
-@pytest.mark.parametrize("around", ["", "downloads/data"])
-def test_all_commands_find_the_same(layout: str, around: str, tmp_path: Path) -> None:
-    lay_out(tmp_path / around, layout, "camel", "dog")
+@pytest.mark.parametrize("parent_folder", ["", "downloads/data"])
+def test_all_commands_find_the_same_sequences(layout: str, parent_folder: str, tmp_path: Path) -> None:
+    lay_out(tmp_path / parent_folder, layout, "camel", "dog")
     sequences = find_sequences(tmp_path)
     assert [sequence.name for sequence in sequences] == ["camel", "dog"]
     assert all(len(sequence.frames) == len(sequence.masks) == 2 for sequence in sequences)
@@ -38,7 +38,7 @@ def test_all_commands_find_the_same(layout: str, around: str, tmp_path: Path) ->
 
 
 @pytest.mark.parametrize("folder", ["Annotations", "Annotations/480p", "Annotations/480p/dog"])
-def test_a_folder_on_the_way(folder: str, tmp_path: Path) -> None:
+def test_annotations_are_found_from_any_subfolder(folder: str, tmp_path: Path) -> None:
     lay_out(tmp_path, "davis", "camel", "dog")
     expected = ["dog"] if folder.endswith("dog") else ["camel", "dog"]
     assert list(find_annotations(tmp_path / folder)) == expected
@@ -53,7 +53,7 @@ def test_upper_case_and_hyphens_make_no_difference(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("frames", "masks"), [("rgb", "Mask"), ("images", "annotations"), ("JPEGImages", "labels"), ("img", "gt")]
 )
-def test_other_words_for_frames_and_masks(frames: str, masks: str, tmp_path: Path) -> None:
+def test_common_folder_names_for_frames_and_masks_are_recognized(frames: str, masks: str, tmp_path: Path) -> None:
     for name in ("camel", "dog"):
         create(tmp_path / "apart" / name / frames)
         create(tmp_path / "apart" / name / masks)
@@ -66,27 +66,27 @@ def test_other_words_for_frames_and_masks(frames: str, masks: str, tmp_path: Pat
         )
 
 
-def test_the_split_for_the_purpose_is_taken(tmp_path: Path) -> None:
+def test_training_takes_the_train_split_and_evaluation_the_test_split(tmp_path: Path) -> None:
     for split in ("test", "train", "val"):
         lay_out(tmp_path / split, "isomer", f"{split}_dog")
     assert [sequence.name for sequence in find_sequences(tmp_path)] == ["train_dog"]
     assert list(find_frame_folders(tmp_path)) == list(find_annotations(tmp_path)) == ["test_dog"]
 
 
-def test_datasets_side_by_side_are_asked_for(tmp_path: Path) -> None:
+def test_folder_with_several_datasets_is_refused(tmp_path: Path) -> None:
     for name in ("DAVIS", "FBMS"):
         lay_out(tmp_path / name, "isomer", "dog")
     with pytest.raises(InputError, match=r"several datasets \(DAVIS, FBMS\); give the folder of one"):
         find_sequences(tmp_path)
 
 
-def test_objects_in_folders_of_their_own(tmp_path: Path) -> None:
+def test_masks_in_one_folder_per_object_are_found(tmp_path: Path) -> None:
     """As some sequences of SegTrack v2."""
     create(tmp_path / "JPEGImages/bird")
     create(tmp_path / "JPEGImages/race")
     create(tmp_path / "GroundTruth/bird")
-    for number in "12":
-        create(tmp_path / "GroundTruth/race" / number)
+    for object_id in "12":
+        create(tmp_path / "GroundTruth/race" / object_id)
     bird, race = find_sequences(tmp_path)
     assert [len(files) for files in (*bird.masks.values(), *race.masks.values())] == [1, 1, 2, 2]
     assert [len(files) for files in find_annotations(tmp_path / "GroundTruth").values()] == [2, 4]
@@ -106,7 +106,7 @@ def test_files_of_other_programs_are_ignored(tmp_path: Path) -> None:
     assert list(find_frame_folders(tmp_path)) == ["dog"]
 
 
-def test_photographs_beside_masks_are_no_annotation(tmp_path: Path) -> None:
+def test_photographs_beside_masks_are_not_annotations(tmp_path: Path) -> None:
     create(tmp_path / "dog", "0.jpg", "1.jpg")
     create(tmp_path / "dog/masks", "0.png", "1.png")
     assert find_annotations(tmp_path) == {"dog": [tmp_path / "dog/masks/0.png", tmp_path / "dog/masks/1.png"]}

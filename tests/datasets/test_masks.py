@@ -49,7 +49,7 @@ def test_black_is_the_background_wherever_a_palette_has_it(tmp_path: Path) -> No
     np.testing.assert_array_equal(trimap(tmp_path / "a.png"), np.where(regions() == 1, 255, 0))
 
 
-def test_object_ids_in_gray(tmp_path: Path) -> None:
+def test_gray_levels_are_read_as_object_ids(tmp_path: Path) -> None:
     write_image(tmp_path / "a.png", regions())
     np.testing.assert_array_equal(trimap(tmp_path / "a.png"), EXPECTED)
     write_image(tmp_path / "b.png", (regions() == 1).astype(np.uint8))
@@ -57,7 +57,7 @@ def test_object_ids_in_gray(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("object_id", [1, 7, 12])
-def test_voc_colors_saved_as_gray(object_id: int, tmp_path: Path) -> None:
+def test_voc_colors_saved_as_gray_are_read_as_objects(object_id: int, tmp_path: Path) -> None:
     """Class 7 becomes 128, which is no unknown pixel then."""
     labels = np.where(regions() == 1, object_id, 0)
     Image.fromarray(DAVIS_PALETTE[labels]).convert("L").save(tmp_path / "a.png")
@@ -72,7 +72,7 @@ def test_128_is_unknown_beside_255(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("suffix", [".ppm", ".png"])
-def test_a_white_background_behind_colors(suffix: str, tmp_path: Path) -> None:
+def test_colored_objects_are_found_on_white_and_on_black(suffix: str, tmp_path: Path) -> None:
     colors = np.array([(255, 255, 255), (255, 0, 0), (0, 0, 255)], np.uint8)
     labels = np.where(regions() == 255, 0, regions())
     Image.fromarray(colors[labels]).save(tmp_path / f"a{suffix}")
@@ -82,7 +82,7 @@ def test_a_white_background_behind_colors(suffix: str, tmp_path: Path) -> None:
     np.testing.assert_array_equal(trimap(tmp_path / f"b{suffix}"), WITHOUT_UNKNOWN)
 
 
-def test_a_white_background_behind_black_is_asked_for(tmp_path: Path) -> None:
+def test_black_objects_on_white_need_an_explicit_background(tmp_path: Path) -> None:
     paths = [tmp_path / f"{index}.png" for index in range(3)]
     for path in paths:
         write_image(path, (255 - WITHOUT_UNKNOWN).astype(np.uint8))
@@ -103,14 +103,16 @@ def test_jpeg_leaves_no_ringing(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("mode", ["RGBA", "LA"])
-def test_alpha_that_differs_is_the_mask(mode: str, tmp_path: Path) -> None:
+def test_varying_alpha_is_read_as_the_mask(mode: str, tmp_path: Path) -> None:
     mask = WITHOUT_UNKNOWN.astype(np.uint8)
     white = np.full_like(mask, 255)
-    Image.merge(mode, [Image.fromarray(band) for band in (*[white] * (len(mode) - 1), mask)]).save(tmp_path / "a.png")
+    Image.merge(mode, [Image.fromarray(channel) for channel in (*[white] * (len(mode) - 1), mask)]).save(
+        tmp_path / "a.png"
+    )
     np.testing.assert_array_equal(trimap(tmp_path / "a.png"), mask)
 
 
-def test_given_values_decide(tmp_path: Path) -> None:
+def test_explicit_mask_values_override_the_detection(tmp_path: Path) -> None:
     write_image(tmp_path / "a.png", np.array([[0, 50, 85, 170, 255]], np.uint8))
     assert trimap(tmp_path / "a.png", values=MaskValues((0, 50), (85, 170))).tolist() == [[0, 0, 128, 128, 255]]
     assert trimap(tmp_path / "a.png", values=MaskValues(unknown=(170,))).tolist() == [[0, 255, 255, 128, 255]]
@@ -126,7 +128,7 @@ def test_files_of_a_frame_are_joined(tmp_path: Path) -> None:
         reader.read("frame")
 
 
-def test_soft_edges_stay_and_count_half_in_single_images(tmp_path: Path) -> None:
+def test_soft_edges_are_kept_in_sequences_and_thresholded_in_single_images(tmp_path: Path) -> None:
     soft = cv2.GaussianBlur(WITHOUT_UNKNOWN.astype(np.uint8), (5, 5), 0)
     write_image(tmp_path / "a.png", soft)
     reader = MaskReader({"a": [tmp_path / "a.png"]})

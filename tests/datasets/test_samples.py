@@ -25,9 +25,9 @@ from isomer.training.samples import TrainingSamples, collate
 def videos(stills: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     root = tmp_path_factory.mktemp("videos")
     sampler = SceneSampler([stills], [stills / "backgrounds"])
-    for number in range(2):
-        scene = sampler(np.random.default_rng(number + 20), (96, 72))
-        write_sequence(SceneSource(scene, 4), root / f"{number}")
+    for index in range(2):
+        scene = sampler(np.random.default_rng(index + 20), (96, 72))
+        write_sequence(SceneSource(scene, 4), root / f"{index}")
     return root
 
 
@@ -80,7 +80,9 @@ def test_samples_of_a_step_have_the_same_size(stills: Path) -> None:
 
 @pytest.mark.parametrize("real", [0.0, 1.0])
 def test_wide_samples_have_about_as_many_pixels(stills: Path, videos: Path, real: float) -> None:
-    square, wide = (create_samples(stills, videos, real=real, sizes=(128, 192), wide=share) for share in (0.0, 1.0))
+    square, wide = (
+        create_samples(stills, videos, real=real, sizes=(128, 192), wide=fraction) for fraction in (0.0, 1.0)
+    )
     for step in range(8):
         side, shape = square[4 * step].mask.shape[0], wide[4 * step].mask.shape
         assert shape == {128: (96, 160), 192: (128, 256)}[side]
@@ -90,21 +92,24 @@ def test_wide_samples_have_about_as_many_pixels(stills: Path, videos: Path, real
     assert 10 <= half.count((64, 64)) <= 30
 
 
-def test_fractions_of_real_and_motionless_samples(stills: Path, videos: Path) -> None:
+def test_real_and_motionless_samples_have_the_configured_fractions(stills: Path, videos: Path) -> None:
     samples = [create_samples(stills, videos, real=0.25, drop_motion=0.3, motion_from_frame=0.2)[i] for i in range(120)]
-    real = sum(str(videos) in sample.sources[0] for sample in samples)
-    white = sum(bool((sample.flow == 255).all()) for sample in samples)
-    frame = sum(np.array_equal(sample.flow, sample.frame) for sample in samples)
-    assert 15 <= real <= 45
-    assert 22 <= white <= 55
-    assert 12 <= frame <= 38
+    real_count = sum(str(videos) in sample.sources[0] for sample in samples)
+    white_count = sum(bool((sample.flow == 255).all()) for sample in samples)
+    frame_as_flow_count = sum(np.array_equal(sample.flow, sample.frame) for sample in samples)
+    assert 15 <= real_count <= 45
+    assert 22 <= white_count <= 55
+    assert 12 <= frame_as_flow_count <= 38
 
 
 def test_appearance_can_be_dropped(stills: Path) -> None:
-    alone = create_samples(stills, real=0.0, drop_motion=0.0, motion_from_frame=0.0, drop_appearance=1.0)
-    sample, whole = alone[3], create_samples(stills, real=0.0, drop_motion=0.0, motion_from_frame=0.0)[3]
+    flow_only_samples = create_samples(stills, real=0.0, drop_motion=0.0, motion_from_frame=0.0, drop_appearance=1.0)
+    sample, full_sample = (
+        flow_only_samples[3],
+        create_samples(stills, real=0.0, drop_motion=0.0, motion_from_frame=0.0)[3],
+    )
     assert len(np.unique(sample.frame)) == 1
-    np.testing.assert_array_equal(sample.flow, whole.flow)
+    np.testing.assert_array_equal(sample.flow, full_sample.flow)
 
 
 def test_exact_flow_comes_from_the_scene(stills: Path) -> None:
@@ -166,8 +171,8 @@ def test_stored_flow_is_used_for_each_temporal_step(stills: Path, videos: Path, 
         pairs.add(pair)
         assert not shows_vector(estimated[i].flow, 20)
     assert pairs == {(0, 1), (1, 2), (2, 3), (0, 2), (1, 3), (0, 3)}
-    share = np.mean([shows_vector(half[i].flow, 20) for i in range(100)])
-    assert 0.12 < share < 0.38  # half of those that have some
+    fraction = np.mean([shows_vector(half[i].flow, 20) for i in range(100)])
+    assert 0.12 < fraction < 0.38  # half of those that have some
 
 
 def test_stored_flow_is_warped_like_the_frames(

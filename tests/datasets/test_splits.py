@@ -12,7 +12,7 @@ SEQUENCES = {"goat": 1, "my dog": 2, "swan": 3}
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"])
-def test_lists_of_any_editor(encoding: str, newline: str, tmp_path: Path) -> None:
+def test_split_files_are_read_in_any_encoding_and_line_ending(encoding: str, newline: str, tmp_path: Path) -> None:
     (tmp_path / "val.txt").write_bytes(newline.join(["goat", "", "my dog", "goat"]).encode(encoding))
     assert read_split(tmp_path / "val.txt") == ["goat", "my dog"]
 
@@ -42,7 +42,7 @@ def test_sequences_are_selected_in_order_and_excluded() -> None:
     assert list(select_sequences("data", SEQUENCES, ["swan", "goat"], ["goat"])) == ["swan"]
 
 
-def test_what_is_not_there_is_named(tmp_path: Path) -> None:
+def test_errors_name_missing_sequences_and_empty_selections(tmp_path: Path) -> None:
     with pytest.raises(InputError, match=r"gaot: neither a sequence of data nor a file .*did you mean goat"):
         select_sequences("data", SEQUENCES, ["gaot"])
     with pytest.raises(InputError, match="data: has no sequence blackswan"):

@@ -70,11 +70,11 @@ def test_flow_leads_to_the_same_colors_in_the_next_frame(kind: str) -> None:
     assert inside.mean() > 0.5
     difference = np.abs(warped.astype(int) - first)[inside]
     assert np.percentile(difference, 95) < 6
-    still = np.abs(second.astype(int) - first)[inside]
-    assert difference.mean() < 0.35 * still.mean()
+    unwarped_difference = np.abs(second.astype(int) - first)[inside]
+    assert difference.mean() < 0.35 * unwarped_difference.mean()
 
 
-def test_flow_of_a_rigid_motion() -> None:
+def test_flow_of_a_translated_object_equals_its_shift() -> None:
     rng = np.random.default_rng(0)
     scene = Scene(
         [create_background(rng), create_object(rng, motions=(Motion((60, 48), (3.0, -2.0)),))], Motion((60, 48)), SIZE
@@ -109,15 +109,17 @@ def test_scenes_vary_and_some_are_empty(stills: Path) -> None:
     sampler = SceneSampler([stills], [stills / "backgrounds"])
     scenes = [sampler(np.random.default_rng(seed), (64, 48)) for seed in range(120)]
     masks = [scene.render(0)[1] for scene in scenes]
-    empty = sum(not mask.any() for mask in masks)
-    assert 1 <= empty <= 30
+    empty_count = sum(not mask.any() for mask in masks)
+    assert 1 <= empty_count <= 30
     assert sum(len(scene.layers) > 3 for scene in scenes) > 20
-    resting = sum(scene.camera == Motion((32, 24)) for scene in scenes)
-    assert 5 < resting < 40
-    only_camera = sum(all(not layer.motions for layer in scene.layers) for scene in scenes)
-    assert 3 < only_camera < 50
-    touching = sum(bool(mask[0].any() or mask[-1].any() or mask[:, 0].any() or mask[:, -1].any()) for mask in masks)
-    assert touching > 10
+    static_camera_count = sum(scene.camera == Motion((32, 24)) for scene in scenes)
+    assert 5 < static_camera_count < 40
+    camera_only_count = sum(all(not layer.motions for layer in scene.layers) for scene in scenes)
+    assert 3 < camera_only_count < 50
+    at_border_count = sum(
+        bool(mask[0].any() or mask[-1].any() or mask[:, 0].any() or mask[:, -1].any()) for mask in masks
+    )
+    assert at_border_count > 10
     assert all(Path(name).is_file() for scene in scenes for name in scene.sources)
 
 

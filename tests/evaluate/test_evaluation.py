@@ -14,7 +14,7 @@ import numpy as np
 import pytest
 from palettes import write_palette
 
-from isomer.cli import evaluate as verb
+from isomer.cli import evaluate as evaluate_command
 from isomer.datasets.layouts import find_mask_files
 from isomer.datasets.masks import MaskReader
 from isomer.errors import InputError
@@ -51,7 +51,7 @@ def dataset(tmp_path: Path) -> tuple[Path, Path]:
     return tmp_path / "ours", tmp_path / "gt"
 
 
-def _by_hand(folders, sequence, frames, measure):
+def _score_directly(folders, sequence, frames, measure):
     for frame in frames:
         images = [cv2.imread(str(folder / sequence / f"{frame:05d}.png"), -1) for folder in folders]
         measure.step(*images)
@@ -64,8 +64,8 @@ def test_zvos_drops_the_ends_and_averages_sequences(dataset):
     assert result.notes == ()
     method = result.methods["ours"]
     assert method.sequences["bear"].frames == ("00001", "00002", "00003", "00004")
-    bear = _by_hand(dataset, "bear", range(1, 5), RegionSimilarity())
-    car = _by_hand(dataset, "car", range(1, 7), RegionSimilarity())
+    bear = _score_directly(dataset, "bear", range(1, 5), RegionSimilarity())
+    car = _score_directly(dataset, "car", range(1, 7), RegionSimilarity())
     assert method.sequences["bear"].scores["J-mean"] == bear.mean
     assert method.mean["J-mean"] == pytest.approx((bear.mean + car.mean) / 2)
     assert method.mean["J-decay"] == pytest.approx((bear.decay + car.decay) / 2)
@@ -73,16 +73,16 @@ def test_zvos_drops_the_ends_and_averages_sequences(dataset):
 
 
 def test_protocols_count_different_frames(dataset):
-    everything = evaluate_zvos(*dataset, "all-frames").methods["ours"].sequences["car"]
-    assert len(everything.frames) == 8
+    all_frames = evaluate_zvos(*dataset, "all-frames").methods["ours"].sequences["car"]
+    assert len(all_frames.frames) == 8
     published = evaluate_zvos(*dataset, "isomer").methods["ours"].sequences["car"]
     inner = evaluate_zvos(*dataset).methods["ours"].sequences["car"]
-    assert published.scores["J-mean"] == everything.scores["J-mean"]
+    assert published.scores["J-mean"] == all_frames.scores["J-mean"]
     assert published.scores["J-decay"] == inner.scores["J-decay"]
     with pytest.raises(InputError, match="no such protocol"):
         evaluate_zvos(*dataset, "official")
-    own = Protocol("mine", "all", "all", "me")
-    assert evaluate_zvos(*dataset, own).protocol.name == "mine"
+    custom_protocol = Protocol("mine", "all", "all", "me")
+    assert evaluate_zvos(*dataset, custom_protocol).protocol.name == "mine"
 
 
 def test_vsod_averages_curves_before_their_maximum(dataset):
@@ -91,10 +91,10 @@ def test_vsod_averages_curves_before_their_maximum(dataset):
         file = ours / "car" / f"{index:05d}.png"
         _write(file, (255 * (cv2.imread(str(file), -1) / 255.0) ** 4).astype(np.uint8))
     result = evaluate_vsod(ours, gt).methods["ours"]
-    curves = [_by_hand(dataset, s, range(1, n - 1), FMeasure()).curve for s, n in (("bear", 6), ("car", 8))]
+    curves = [_score_directly(dataset, s, range(1, n - 1), FMeasure()).curve for s, n in (("bear", 6), ("car", 8))]
     assert result.mean["Fbeta-max"] == pytest.approx(np.mean(curves, axis=0).max())
     assert result.mean["Fbeta-max"] < np.mean([curve.max() for curve in curves])
-    mae = [_by_hand(dataset, s, range(1, n - 1), MAE()) for s, n in (("bear", 6), ("car", 8))]
+    mae = [_score_directly(dataset, s, range(1, n - 1), MAE()) for s, n in (("bear", 6), ("car", 8))]
     assert result.mean["MAE"] == pytest.approx(np.mean(mae))
     assert result.curves["precision"].shape == (256,)
 
@@ -107,12 +107,12 @@ def test_stability_is_averaged_over_its_sequences_only(dataset):
             if folder == ours and int(file.stem) % 2:
                 _write(file, _disk(40, radius=6))
     result = evaluate_zvos(ours, gt, measures=["T"]).methods["ours"]
-    by_hand = _by_hand(dataset, "soapbox", range(1, 7), TemporalStability()).mean
-    assert by_hand > 0
-    assert result.mean["T-mean"] == by_hand != result.sequences["bear"].scores["T-mean"]
-    everything = evaluate_zvos(ours, gt, "all-frames", measures=["T"])
-    assert everything.methods["ours"].mean["T-mean"] != by_hand
-    assert everything.notes == ()
+    expected = _score_directly(dataset, "soapbox", range(1, 7), TemporalStability()).mean
+    assert expected > 0
+    assert result.mean["T-mean"] == expected != result.sequences["bear"].scores["T-mean"]
+    all_frames = evaluate_zvos(ours, gt, "all-frames", measures=["T"])
+    assert all_frames.methods["ours"].mean["T-mean"] != expected
+    assert all_frames.notes == ()
 
 
 def test_missing_frames_stop_the_run_or_are_counted(dataset):
@@ -155,7 +155,7 @@ def test_missing_sequences_are_missing_frames(dataset):
     assert any("ours/bear: 4 of 4 frames missing" in note for note in skip.notes)
 
 
-def test_what_is_not_judged_is_said(dataset):
+def test_predictions_without_annotation_are_noted(dataset):
     ours, gt = dataset
     _write(ours / "zebra" / "00000.png", _disk(20))
     _write(ours / "car" / "00099.png", _disk(20))
@@ -177,7 +177,7 @@ def test_size_mismatch_is_an_error_unless_the_protocol_resizes(dataset):
 
 
 @pytest.mark.parametrize(
-    ("image", "named"),
+    ("image", "message"),
     [
         (np.zeros((H, W, 3), np.uint8), "8-bit RGB PNG"),
         (np.zeros((H, W), np.uint16), "16-bit gray PNG"),
@@ -187,7 +187,7 @@ def test_size_mismatch_is_an_error_unless_the_protocol_resizes(dataset):
         (b"\x89PNG\r\n\x1a\n", "not an image"),
     ],
 )
-def test_predictions_that_are_not_gray_are_named(dataset, image, named):
+def test_predictions_that_are_not_gray_are_named(dataset, image, message):
     ours, gt = dataset
     file = ours / "bear" / "00001.png"
     if isinstance(image, bytes):
@@ -196,7 +196,7 @@ def test_predictions_that_are_not_gray_are_named(dataset, image, named):
         write_palette(file, np.ones((H, W), np.uint8))
     else:
         _write(file, image)
-    with pytest.raises(InputError, match=named):
+    with pytest.raises(InputError, match=message):
         evaluate_zvos(ours, gt)
 
 
@@ -210,11 +210,11 @@ def test_unexpected_annotation_levels_are_noted(dataset):
     assert "bear: 1 annotation with levels other than 0 and 255 (7, 130)" in note
 
 
-def test_objects_of_palette_and_colour_annotations_are_merged(dataset, tmp_path):
+def test_objects_of_palette_and_color_annotations_are_merged(dataset, tmp_path):
     ours, gt = dataset
     expected = evaluate_zvos(ours, gt).methods["ours"].mean
     saliency = evaluate_vsod(ours, gt).methods["ours"].mean
-    black = np.zeros((256, 3), np.uint8)  # every object has the colour of the background
+    black = np.zeros((256, 3), np.uint8)  # every object has the color of the background
     for name in ("palette", "black", "colour"):
         for file in gt.glob("*/*.png"):
             objects = (cv2.imread(str(file), -1) > 0).astype(np.uint8)
@@ -233,7 +233,7 @@ def test_objects_of_palette_and_colour_annotations_are_merged(dataset, tmp_path)
         assert evaluate_vsod(ours, tmp_path / name).methods["ours"].mean == saliency
 
 
-def test_sparse_fbms_layout(dataset, tmp_path):
+def test_sparse_fbms_annotations_are_scored(dataset, tmp_path):
     ours, gt = dataset
     for index in (0, 3, 7):
         file = gt / "car" / f"{index:05d}.png"
@@ -246,7 +246,7 @@ def test_sparse_fbms_layout(dataset, tmp_path):
 
 
 @pytest.mark.parametrize("folder", ["GT_object_level", "ground-truth"])
-def test_saliency_benchmarks_layouts(dataset, tmp_path, folder):
+def test_layouts_of_saliency_benchmarks_are_recognized(dataset, tmp_path, folder):
     ours, gt = dataset
     for file in gt.glob("*/*.png"):
         target = tmp_path / "benchmark" / file.parent.name
@@ -257,13 +257,13 @@ def test_saliency_benchmarks_layouts(dataset, tmp_path, folder):
     )
 
 
-def test_one_sequence_of_images(dataset):
+def test_folder_of_a_single_sequence_is_scored(dataset):
     ours, gt = dataset
     result = evaluate_zvos(ours / "car", gt / "car").methods["car"]
     assert result.mean == evaluate_zvos(ours, gt, sequences=["car"]).methods["ours"].mean
 
 
-def test_layout_errors(tmp_path):
+def test_missing_empty_and_ambiguous_folders_are_refused(tmp_path):
     with pytest.raises(InputError, match="no such folder"):
         find_mask_files(tmp_path / "nowhere")
     with pytest.raises(InputError, match="no images found"):
@@ -275,7 +275,7 @@ def test_layout_errors(tmp_path):
 
 
 def test_frames_are_in_natural_order(tmp_path):
-    for name in ("frame10", "frame9", "frame1", "frame9²1"):  # no decimal digit, the last but one
+    for name in ("frame10", "frame9", "frame1", "frame9²1"):  # ² is not a decimal digit
         _write(tmp_path / "a" / f"{name}.png", _disk(3))
     assert list(find_mask_files(tmp_path)["a"]) == ["frame1", "frame9", "frame9²1", "frame10"]
 
@@ -301,12 +301,12 @@ def test_too_short_a_sequence_is_named(dataset):
         evaluate_zvos(ours, gt)
 
 
-def test_workers_do_not_change_a_digit(dataset):
+def test_number_of_workers_does_not_change_the_scores(dataset):
     measures = ["J", "F", "T", "MAE", "S", "Fbeta", "wFbeta", "E"]
-    alone = evaluate_vsod(*dataset, measures=measures)
-    together = evaluate_vsod(*dataset, measures=measures, workers=2)
-    assert alone.methods["ours"].mean == together.methods["ours"].mean
-    assert list(alone.methods["ours"].sequences) == list(together.methods["ours"].sequences)
+    serial_result = evaluate_vsod(*dataset, measures=measures)
+    parallel_result = evaluate_vsod(*dataset, measures=measures, workers=2)
+    assert serial_result.methods["ours"].mean == parallel_result.methods["ours"].mean
+    assert list(serial_result.methods["ours"].sequences) == list(parallel_result.methods["ours"].sequences)
 
 
 def test_workers_pass_errors_on(dataset):
@@ -319,7 +319,7 @@ def _die(_: int) -> None:
     os.kill(os.getpid(), signal.SIGKILL)
 
 
-def test_a_killed_worker_is_said_in_one_line():
+def test_killed_worker_is_reported_in_one_line():
     with pytest.raises(InputError, match=r"^workers=1: a worker process was killed"):  # noqa: SIM117
         with process_pool(1, "workers") as pool:
             pool.submit(_die, 0).result()
@@ -336,7 +336,7 @@ def _annotation(path: Path) -> np.ndarray:
     return MaskReader({"a": [path]}).read("a").levels
 
 
-def test_readers(tmp_path):
+def test_readers_accept_8_bit_images_and_refuse_other_types(tmp_path):
     write_palette(tmp_path / "a.png", np.array([[0, 1], [254, 253]], np.uint8))
     assert _annotation(tmp_path / "a.png").tolist() == [[0, 255], [255, 255]]
     _write(tmp_path / "b.jpg", np.full((8, 8), 200, np.uint8))
@@ -349,8 +349,8 @@ def test_readers(tmp_path):
         _annotation(tmp_path / "d.tif")
 
 
-def _rewritten(folder: Path, name: str, change, write=_write, suffix: str = ".png") -> Path:
-    """A copy of a folder of maps, each changed and written in another way."""
+def _rewrite_maps(folder: Path, name: str, change, write=_write, suffix: str = ".png") -> Path:
+    """Copy a folder of maps, applying `change` to each and saving it with `write`; return the copy."""
     for file in folder.glob("*/*.png"):
         target = folder.parent / name / file.parent.name / f"{file.stem}{suffix}"
         target.parent.mkdir(parents=True, exist_ok=True)
@@ -367,9 +367,9 @@ def _rewritten(folder: Path, name: str, change, write=_write, suffix: str = ".pn
         (lambda p: np.where(p > 128, 85 * (1 + np.arange(W) // 35), 0).astype(np.uint8), "levels than 0, 85, 170:"),
     ],
 )
-def test_predictions_of_levels_that_cannot_be_meant_are_noted(dataset, change, note):
+def test_predictions_with_implausible_levels_are_noted(dataset, change, note):
     ours, gt = dataset
-    (bear, car) = evaluate_zvos(_rewritten(ours, "odd", change), gt).notes
+    (bear, car) = evaluate_zvos(_rewrite_maps(ours, "odd", change), gt).notes
     assert bear.startswith("odd/bear: 4 predictions ")
     assert car.startswith("odd/car: 6 predictions ")
     assert note in bear
@@ -377,7 +377,7 @@ def test_predictions_of_levels_that_cannot_be_meant_are_noted(dataset, change, n
 
 def test_one_prediction_of_0_and_1_among_others_is_noted(dataset):
     ours, gt = dataset
-    binary = _rewritten(ours, "binary", lambda p: (p > 128).astype(np.uint8) * 255)
+    binary = _rewrite_maps(ours, "binary", lambda p: (p > 128).astype(np.uint8) * 255)
     assert evaluate_zvos(binary, gt).notes == ()
     _write(binary / "bear" / "00002.png", _disk(20) // 255)
     assert evaluate_zvos(binary, gt).notes == (
@@ -387,8 +387,8 @@ def test_one_prediction_of_0_and_1_among_others_is_noted(dataset):
 
 def test_levels_do_not_matter_where_each_map_is_stretched(dataset):
     ours, gt = dataset
-    ones = _rewritten(ours, "ones", lambda p: (p > 128).astype(np.uint8))
-    masks = _rewritten(ours, "masks", lambda p: (p > 128).astype(np.uint8) * 255)
+    ones = _rewrite_maps(ours, "ones", lambda p: (p > 128).astype(np.uint8))
+    masks = _rewrite_maps(ours, "masks", lambda p: (p > 128).astype(np.uint8) * 255)
     result = evaluate_vsod([ones, masks], gt)
     assert result.notes == ()
     assert result.methods["ones"].mean == result.methods["masks"].mean
@@ -399,59 +399,59 @@ def _ring(mask: np.ndarray) -> np.ndarray:
     return (cv2.dilate(mask, np.ones((5, 5))) > 0) & (mask == 0)
 
 
-def test_void_of_palettes_is_left_out(dataset):
-    """Index 255 beside objects; the frame whose object has left still has void, and no object to tell it by."""
+def test_unknown_pixels_of_palettes_are_left_out(dataset):
+    """Index 255 beside objects is unknown, also in a frame that has unknown pixels but no object."""
     ours, gt = dataset
     _write(gt / "bear" / "00001.png", np.zeros((H, W), np.uint8))
     strip = np.arange(H)[:, None] + np.zeros((1, W), int) < 6
 
     def change(mask: np.ndarray) -> np.ndarray:
-        open_ = _ring(mask) | strip
-        return np.where(open_, 255, mask // 255 * 3).astype(np.uint8)
+        is_unknown = _ring(mask) | strip
+        return np.where(is_unknown, 255, mask // 255 * 3).astype(np.uint8)
 
-    with_void = _rewritten(gt, "void", change, write_palette)
-    result = evaluate_zvos(ours, with_void, measures=["J", "T"])
+    with_unknown = _rewrite_maps(gt, "void", change, write_palette)
+    result = evaluate_zvos(ours, with_unknown, measures=["J", "T"])
     assert "bear: 4 annotations with void, palette index 255" in result.notes[0]
     values = result.methods["ours"].sequences["bear"].values
     for index, value in zip(range(1, 5), values["J"], strict=True):
         prediction = cv2.imread(str(ours / "bear" / f"{index:05d}.png"), -1) > 128
         mask = cv2.imread(str(gt / "bear" / f"{index:05d}.png"), -1)
-        known = ~(_ring(mask) | strip)
-        union = ((prediction | (mask > 0)) & known).sum()
-        assert value == pytest.approx((prediction & (mask > 0) & known).sum() / union)
+        is_known = ~(_ring(mask) | strip)
+        union = ((prediction | (mask > 0)) & is_known).sum()
+        assert value == pytest.approx((prediction & (mask > 0) & is_known).sum() / union)
     plain = evaluate_zvos(ours, gt, measures=["T"]).methods["ours"].sequences["bear"].values["T"]
-    assert values["T"] == pytest.approx(plain, nan_ok=True)  # of the prediction alone
+    assert values["T"] == pytest.approx(plain, nan_ok=True)  # T uses only the prediction
 
 
 def test_index_255_alone_is_the_object(dataset):
     ours, gt = dataset
     expected = evaluate_zvos(ours, gt)
-    result = evaluate_zvos(ours, _rewritten(gt, "255", lambda mask: mask, write_palette))
+    result = evaluate_zvos(ours, _rewrite_maps(gt, "255", lambda mask: mask, write_palette))
     assert result.methods["ours"].mean == expected.methods["ours"].mean
     assert result.notes == ()
 
 
 @pytest.mark.parametrize("suffix", [".png", ".webp", ".tif"])
 def test_annotations_in_alpha_are_understood_and_noted(dataset, suffix):
-    """On white, on a picture, and where it holds nothing or everything."""
+    """Alpha is read over white and over an image, also where it is empty or full."""
     ours, gt = dataset
     _write(gt / "bear" / "00001.png", np.zeros((H, W), np.uint8))
     _write(gt / "bear" / "00002.png", np.full((H, W), 255, np.uint8))
     expected = evaluate_zvos(ours, gt).methods["ours"].mean
     noise = np.random.default_rng(0).integers(0, 256, (H, W, 3), np.uint8)
 
-    for name, colours in (("white", np.full_like(noise, 255)), ("picture", noise)):
-        alpha = _rewritten(gt, name, lambda mask, colours=colours: np.dstack([colours, mask]), suffix=suffix)
+    for name, colors in (("white", np.full_like(noise, 255)), ("picture", noise)):
+        alpha = _rewrite_maps(gt, name, lambda mask, colors=colors: np.dstack([colors, mask]), suffix=suffix)
         result = evaluate_zvos(ours, alpha)
         assert result.methods["ours"].mean == expected
         assert result.notes[0] == "bear: 4 annotations taken from the alpha, which is not the same everywhere"
 
 
-@pytest.mark.parametrize("opacity", [0, 128, 255])
-def test_opacity_that_is_the_same_everywhere_is_no_mask(dataset, opacity):
+@pytest.mark.parametrize("alpha", [0, 128, 255])
+def test_constant_alpha_is_not_read_as_a_mask(dataset, alpha):
     ours, gt = dataset
-    coloured = _rewritten(gt, "colours", lambda mask: np.dstack([mask, 0 * mask, 0 * mask, 0 * mask + opacity]))
-    result = evaluate_zvos(ours, coloured)
+    colored_masks = _rewrite_maps(gt, "colours", lambda mask: np.dstack([mask, 0 * mask, 0 * mask, 0 * mask + alpha]))
+    result = evaluate_zvos(ours, colored_masks)
     assert result.methods["ours"].mean == evaluate_zvos(ours, gt).methods["ours"].mean
     assert result.notes == ()
 
@@ -462,18 +462,18 @@ def test_maps_compressed_with_loss_are_noted(dataset):
     def write(path: Path, image: np.ndarray) -> None:
         assert cv2.imwrite(str(path), image, [cv2.IMWRITE_WEBP_QUALITY, 80])
 
-    red = _rewritten(gt, "red", lambda mask: np.dstack([0 * mask, 0 * mask, mask]), write, ".webp")
-    notes = evaluate_zvos(_rewritten(ours, "soft", lambda p: p, suffix=".jpg"), red, sequences=["bear"]).notes
+    red = _rewrite_maps(gt, "red", lambda mask: np.dstack([0 * mask, 0 * mask, mask]), write, ".webp")
+    notes = evaluate_zvos(_rewrite_maps(ours, "soft", lambda p: p, suffix=".jpg"), red, sequences=["bear"]).notes
     assert "soft/bear: 4 predictions compressed with loss, so that levels are not exact; save PNGs" in notes
     assert "bear: 4 annotations compressed with loss, so that levels are not exact; save PNGs" in notes
 
 
-def test_annotations_that_are_no_objects_are_noted(dataset):
+def test_photographs_and_soft_annotations_are_noted(dataset):
     ours, gt = dataset
     noise = np.random.default_rng(0).integers(0, 256, (H, W, 3), np.uint8)
-    (note, _) = evaluate_zvos(ours, _rewritten(gt, "photos", lambda _: noise)).notes
+    (note, _) = evaluate_zvos(ours, _rewrite_maps(gt, "photos", lambda _: noise)).notes
     assert note.startswith("bear: 4 annotations of more than 256 colors")
-    (note, _) = evaluate_zvos(ours, _rewritten(gt, "gray", lambda mask: np.dstack([_soft(mask)] * 3))).notes
+    (note, _) = evaluate_zvos(ours, _rewrite_maps(gt, "gray", lambda mask: np.dstack([_soft(mask)] * 3))).notes
     assert "bear: 4 annotations with levels other than 0 and 255 (1, " in note
 
 
@@ -485,7 +485,7 @@ def test_a_palette_in_another_order_is_noted(dataset):
     def write(path: Path, mask: np.ndarray) -> None:
         write_palette(path, (mask == 0).astype(np.uint8), white_first)
 
-    result = evaluate_zvos(ours, _rewritten(gt, "reordered", lambda mask: mask, write))
+    result = evaluate_zvos(ours, _rewrite_maps(gt, "reordered", lambda mask: mask, write))
     assert result.notes[0] == "bear: 4 annotations whose palette does not begin with black: index 1 is background"
     assert result.methods["ours"].mean == evaluate_zvos(ours, gt).methods["ours"].mean
 
@@ -498,7 +498,7 @@ def two_methods(dataset):
     return [ours, ours.parent / "perfect_one"], gt
 
 
-def test_files_state_the_protocol_and_every_figure(two_methods, tmp_path):
+def test_saved_tables_contain_the_protocol_and_every_score(two_methods, tmp_path):
     result = evaluate_zvos(*two_methods, measures=["J", "F", "S"])
     for suffix in ("csv", "json", "tex"):
         save(result, tmp_path / "out" / f"table.{suffix}")
@@ -524,7 +524,7 @@ def test_files_state_the_protocol_and_every_figure(two_methods, tmp_path):
         evaluate_zvos(*two_methods, workers=0)
 
 
-def test_terminal_table(two_methods):
+def test_terminal_table_lists_protocol_methods_and_sequences(two_methods):
     text = format_table(evaluate_zvos(*two_methods))
     assert text.startswith("protocol davis (official DAVIS-2016): annotated frames: without the first")
     lines = text.splitlines()
@@ -538,14 +538,14 @@ def test_terminal_table(two_methods):
 def test_json_has_no_nan(dataset, tmp_path):
     save(evaluate_zvos(*dataset, measures=["T"]), tmp_path / "t.json")
     document = json.loads((tmp_path / "t.json").read_text(), parse_constant=pytest.fail)
-    assert document["methods"]["ours"]["mean"]["T-mean"] is None  # neither is a sequence T is published on
+    assert document["methods"]["ours"]["mean"]["T-mean"] is None  # T is published for neither sequence
 
 
-def test_plots(two_methods, tmp_path):
+def test_all_plots_are_written_and_not_blank(two_methods, tmp_path):
     pytest.importorskip("matplotlib")
     result = evaluate_vsod(*two_methods, measures=["J", "MAE", "Fbeta", "E"])
-    written = plots.save_plots(result, tmp_path / "plots")
-    assert {file.name for file in written} == {
+    files = plots.save_plots(result, tmp_path / "plots")
+    assert {file.name for file in files} == {
         "J-bars.png",
         "MAE-bars.png",
         "Fbeta-bars.png",
@@ -556,12 +556,12 @@ def test_plots(two_methods, tmp_path):
         "worst-ours.png",
         "worst-perfect_one.png",
     }
-    for file in written:
+    for file in files:
         image = cv2.imread(str(file))
         assert image.std() > 5, file
 
 
-def test_plots_without_matplotlib_say_what_to_install(dataset, monkeypatch, tmp_path):
+def test_plots_without_matplotlib_name_the_extra_to_install(dataset, monkeypatch, tmp_path):
     monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
     with pytest.raises(InputError, match=r'pip install ".+\[plots\]"'):
         plots.save_plots(evaluate_zvos(*dataset), tmp_path)
@@ -569,29 +569,29 @@ def test_plots_without_matplotlib_say_what_to_install(dataset, monkeypatch, tmp_
 
 def _arguments(*words: str | Path) -> argparse.Namespace:
     parser = argparse.ArgumentParser()
-    verb.add_arguments(parser)
+    evaluate_command.add_arguments(parser)
     return parser.parse_args([str(word) for word in words])
 
 
-def test_verb(two_methods, tmp_path, capsys):
+def test_command_prints_and_saves_the_scores(two_methods, tmp_path, capsys):
     (ours, perfect), gt = two_methods
     out = tmp_path / "t.csv"
-    assert verb.run(_arguments("zvos", ours, perfect, gt, "--save", out, "--workers", "1")) == 0
-    printed = capsys.readouterr().out
-    assert printed.startswith("protocol davis")
-    assert "perfect_one" in printed
+    assert evaluate_command.run(_arguments("zvos", ours, perfect, gt, "--save", out, "--workers", "1")) == 0
+    stdout = capsys.readouterr().out
+    assert stdout.startswith("protocol davis")
+    assert "perfect_one" in stdout
     assert out.is_file()
-    assert verb.run(_arguments("vsod", ours, gt, "--measures", "all", "--summary", "--workers", "1")) == 0
+    assert evaluate_command.run(_arguments("vsod", ours, gt, "--measures", "all", "--summary", "--workers", "1")) == 0
     assert "wFbeta" in capsys.readouterr().out
 
 
-def test_verb_checks_outputs_before_it_works(two_methods, tmp_path):
+def test_command_checks_output_paths_before_it_evaluates(two_methods, tmp_path):
     (ours, _), _ = two_methods
     with pytest.raises(InputError, match="no table format"):
-        verb.run(_arguments("zvos", ours, tmp_path / "nowhere", "--save", tmp_path / "t.xlsx"))
+        evaluate_command.run(_arguments("zvos", ours, tmp_path / "nowhere", "--save", tmp_path / "t.xlsx"))
 
 
-def test_verb_is_light_to_import():
+def test_command_imports_no_heavy_packages():
     code = "import sys, isomer.cli.evaluate; print({'numpy', 'cv2', 'torch'} & set(sys.modules))"
-    loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-    assert loaded.stdout.strip() == "set()"
+    process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    assert process.stdout.strip() == "set()"

@@ -110,7 +110,7 @@ def test_s_measure_matches_its_definition(pair):
 
 @settings(max_examples=100, deadline=None)
 @given(pairs())
-def test_symmetry_and_ranges(pair):
+def test_measures_are_symmetric_and_in_range(pair):
     prediction, annotation = pair
     mask = (prediction > 128).astype(np.uint8) * 255
     for measure in (RegionSimilarity, BoundaryAccuracy):
@@ -160,7 +160,7 @@ def test_levels_above_128_are_foreground():
 
 
 @pytest.mark.parametrize("frames", [1, 2, 3, 4, 5, 48, 255, 256, 257, 300, 1000])
-def test_decay_of_sequences_of_any_length(frames):
+def test_decay_matches_its_definition_for_any_length(frames):
     values = np.arange(frames, dtype=float) ** 2
     edges = [int(np.floor(1 + i * (frames - 1) / 4 + 0.5 + 1e-10)) - 1 for i in range(5)]
     # numpy rounds half to even, which 1e-10 makes half up
@@ -168,7 +168,7 @@ def test_decay_of_sequences_of_any_length(frames):
     assert decay(values) == pytest.approx(expected, abs=1e-9)
 
 
-def test_recall_threshold_and_undefined_frames():
+def test_recall_counts_scores_above_one_half_and_skips_nan():
     score = summarize([0.5, 0.51, np.nan, 1.0])
     assert score.recall == pytest.approx(2 / 3)
     assert score.mean == pytest.approx((0.5 + 0.51 + 1) / 3)
@@ -248,7 +248,7 @@ def test_stability_matches_values_by_hand():
     # A row of five: two samples each way, at 0, 2, 4, 2. The mean of all 16 distances is 1.5, and of any two
     # at 4 / 1.5 neither sees the other. An end's histogram has a third at itself and two thirds at the middle
     # ones; a middle one's has half at itself (and its twin) and a quarter at each end. The dot keeps the
-    # cheapest match: half the chi-squared distance from a histogram with a share s at itself is (1 - s) / (1
+    # cheapest match: half the chi-squared distance from a histogram with a fraction s at itself is (1 - s) / (1
     # + s), so 1/3.
     dash[5, 9] = True
     assert _stability(dot, dash).values[1] == pytest.approx(5 / 3)

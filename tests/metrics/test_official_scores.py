@@ -80,13 +80,13 @@ def test_all_frames_protocol_matches_the_official_tool(shared: Path, expected, n
                 assert sequence_scores.scores[f"{measure}-{kind}"] == pytest.approx(value, abs=1e-12, rel=0)
 
 
-def test_published_protocol_combines_both(shared: Path, expected):
+def test_published_protocol_takes_means_from_all_frames_and_the_rest_from_inner_ones(shared: Path, expected):
     result = _evaluate(shared, "osvos", "isomer", ("J", "F"))
-    everything = expected["osvos"]["davis2017_evaluation_unsup_all_frames"]["sequences"]
+    all_frames = expected["osvos"]["davis2017_evaluation_unsup_all_frames"]["sequences"]
     inner = expected["osvos"]["davis_official"]["sequences"]
     for sequence, sequence_scores in result.sequences.items():
         for measure in ("J", "F"):
-            value = everything[sequence][measure]["mean"]
+            value = all_frames[sequence][measure]["mean"]
             assert sequence_scores.scores[f"{measure}-mean"] == pytest.approx(value, abs=1e-12, rel=0)
             for kind in ("recall", "decay"):
                 value = inner[sequence][measure][kind]

@@ -22,23 +22,23 @@ _GROUPS = (  # blocks, kernel, stride, expansion, inputs, outputs
 
 
 def _filters(channels: int, width: float) -> int:
-    wanted = channels * width
-    rounded = max(8, int(wanted + 4) // 8 * 8)
-    return rounded + 8 if rounded < 0.9 * wanted else rounded
+    scaled_channels = channels * width
+    rounded = max(8, int(scaled_channels + 4) // 8 * 8)
+    return rounded + 8 if rounded < 0.9 * scaled_channels else rounded
 
 
 def _blocks(name: str) -> Iterator[tuple[int, int, int, int, int]]:
     """Yield (kernel, stride, expansion, inputs, outputs)."""
     width, depth = SCALES[name]
-    for number, (repeats, kernel, stride, expansion, inputs, outputs) in enumerate(_GROUPS):
-        outer = number in (0, len(_GROUPS) - 1)
-        first, then = 32 if number == 0 else _filters(inputs, width), _filters(outputs, width)
-        for i in range(repeats if outer else math.ceil(repeats * depth)):
-            yield kernel, stride if i == 0 else 1, expansion, then if i else first, then
+    for index, (repeats, kernel, stride, expansion, inputs, outputs) in enumerate(_GROUPS):
+        is_outer = index in (0, len(_GROUPS) - 1)
+        first_inputs, group_outputs = 32 if index == 0 else _filters(inputs, width), _filters(outputs, width)
+        for i in range(repeats if is_outer else math.ceil(repeats * depth)):
+            yield kernel, stride if i == 0 else 1, expansion, group_outputs if i else first_inputs, group_outputs
 
 
 def random_state(name: str, seed: int = 5) -> dict[str, Tensor]:
-    """Return what the authors' file of the classifier holds, with random numbers."""
+    """Return a random state dict in the layout of the authors' classifier."""
     generator = torch.Generator().manual_seed(seed)
     state: dict[str, Tensor] = {}
 

@@ -86,8 +86,8 @@ def test_published_checkpoint_gives_the_published_outputs(encoder: str, shared: 
     finally:
         sys.path.pop(0)
     # The matrices of the unused branches are half of the file and never read, so only their vectors are included.
-    wanted = {name: s for name, s in shapes(encoder).items() if not re.search(r"\.[fb]g_", name) or len(s) == 1}
-    network = {f"module.{name}": torch.from_numpy(array) for name, array in fill(wanted).items()}
+    needed_shapes = {name: s for name, s in shapes(encoder).items() if not re.search(r"\.[fb]g_", name) or len(s) == 1}
+    network = {f"module.{name}": torch.from_numpy(array) for name, array in fill(needed_shapes).items()}
     if encoder == "swin_tiny":  # buffers that the published files have besides
         network["module.backbone_x.layers.0.blocks.0.attn.relative_position_index"] = torch.zeros(49, 49).long()
         network["module.backbone_x.layers.0.blocks.1.attn_mask"] = torch.zeros(64, 49, 49)
@@ -254,12 +254,12 @@ def valid_files(model: Isomer, tmp_path_factory: pytest.TempPathFactory) -> dict
 
 
 @pytest.mark.parametrize("kind", ["own", "zip", "legacy"])
-@given(share=st.floats(0, 1, exclude_max=True))
+@given(fraction=st.floats(0, 1, exclude_max=True))
 @settings(max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-def test_truncated_files_are_refused(valid_files: dict[str, bytes], kind: str, share: float, tmp_path: Path) -> None:
-    whole = valid_files[kind]
+def test_truncated_files_are_refused(valid_files: dict[str, bytes], kind: str, fraction: float, tmp_path: Path) -> None:
+    content = valid_files[kind]
     path = tmp_path / "cut"
-    path.write_bytes(whole[: int(share * len(whole))])
+    path.write_bytes(content[: int(fraction * len(content))])
     message = get_error(path)
     # A truncated name looks like another Python object.
     assert any(reason in message for reason in ("truncated", "contains no weights", "contains Python objects"))

@@ -29,7 +29,7 @@ def draw_published_tensors() -> dict[str, torch.Tensor]:
         shapes |= linear(f"{name}attention.output.dense", WIDTH, WIDTH)
         shapes |= linear(f"{name}mlp.fc1", WIDTH, 4 * WIDTH) | linear(f"{name}mlp.fc2", 4 * WIDTH, WIDTH)
         shapes |= {f"{name}{norm}.{part}": (WIDTH,) for norm in ("norm1", "norm2") for part in ("weight", "bias")}
-        shapes |= {f"{name}layer_scale{number}.lambda1": (WIDTH,) for number in (1, 2)}
+        shapes |= {f"{name}layer_scale{index}.lambda1": (WIDTH,) for index in (1, 2)}
     return {name: torch.randn(shape) * 0.05 for name, shape in shapes.items()}
 
 
@@ -54,7 +54,7 @@ def published_block(tokens: torch.Tensor, tensors: dict[str, torch.Tensor], bloc
         part = slice(head * WIDTH // HEADS, (head + 1) * WIDTH // HEADS)
         scores = query[:, part] @ key[:, part].T / math.sqrt(WIDTH // HEADS)
         heads.append(scores.softmax(-1) @ value[:, part])
-    scale1, scale2 = (tensors[f"encoder.layer.{block}.layer_scale{number}.lambda1"] for number in (1, 2))
+    scale1, scale2 = (tensors[f"encoder.layer.{block}.layer_scale{index}.lambda1"] for index in (1, 2))
     tokens = tokens + scale1 * layer("attention.output.dense", torch.cat(heads, 1))
     return tokens + scale2 * layer("mlp.fc2", torch.nn.functional.gelu(layer("mlp.fc1", norm("norm2", tokens))))
 

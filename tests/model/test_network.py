@@ -48,9 +48,9 @@ def test_inputs_of_any_size_are_padded_and_cropped(network: Isomer, height: int,
 @torch.inference_mode()
 def test_output_does_not_depend_on_the_batch(network: Isomer) -> None:
     frame, flow = pair(3, 64, 64)
-    together = network(frame, flow)
+    batch_logits = network(frame, flow)
     for i in range(3):
-        torch.testing.assert_close(network(frame[i : i + 1], flow[i : i + 1])[0], together[i], atol=1e-4, rtol=1e-4)
+        torch.testing.assert_close(network(frame[i : i + 1], flow[i : i + 1])[0], batch_logits[i], atol=1e-4, rtol=1e-4)
 
 
 @torch.inference_mode()

@@ -42,9 +42,9 @@ def inputs(scene: Scene) -> tuple[Image, Image]:
     return np.stack(rendered), np.stack(flows)
 
 
-def region_similarity(one: NDArray[np.float32], other: NDArray[np.float32]) -> float:
+def region_similarity(first_maps: NDArray[np.float32], second_maps: NDArray[np.float32]) -> float:
     """Return J of the masks of all frames."""
-    first, second = one >= 0.5, other >= 0.5
+    first, second = first_maps >= 0.5, second_maps >= 0.5
     return float((first & second).sum() / (first | second).sum())
 
 
@@ -55,12 +55,12 @@ def test_masks_match_pytorch_for_any_size_and_batch(
     assert backend.stride == network.stride
     for part in (np.s_[:], np.s_[:1, :64, :96], np.s_[1:, :32, :160]):
         frames, flows = (np.ascontiguousarray(images[part]) for images in inputs)
-        expected, found = reference(frames, flows), backend(frames, flows)
-        assert found.dtype == np.float32
-        assert found.shape == frames.shape[:3]
-        assert 0.02 < (expected >= 0.5).mean() < 0.98  # a comparison of something
-        np.testing.assert_allclose(found, expected, atol=2e-2)
-        assert region_similarity(found, expected) >= 0.995
+        expected, actual = reference(frames, flows), backend(frames, flows)
+        assert actual.dtype == np.float32
+        assert actual.shape == frames.shape[:3]
+        assert 0.02 < (expected >= 0.5).mean() < 0.98  # the masks are neither empty nor full
+        np.testing.assert_allclose(actual, expected, atol=2e-2)
+        assert region_similarity(actual, expected) >= 0.995
 
 
 def test_inputs_are_not_swapped(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
@@ -71,9 +71,9 @@ def test_inputs_are_not_swapped(backend_name: str, weights: Path, inputs: tuple[
 def test_results_are_not_overwritten(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
     backend = create_backend(weights, backend_name)
     first = backend(*inputs)
-    kept = first.copy()
+    first_copy = first.copy()
     backend(*inputs[::-1])
-    np.testing.assert_array_equal(first, kept)
+    np.testing.assert_array_equal(first, first_copy)
 
 
 def test_deleting_a_backend_frees_its_network(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
@@ -97,17 +97,17 @@ def test_conversion_is_cached(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     first = create_backend(weights, backend_name)(*inputs)
-    kept = sorted(cache.iterdir())
+    cache_entries = sorted(cache.iterdir())
     monkeypatch.setattr("isomer.runtime.conversion.create_graph", None)  # a second conversion would fail
     np.testing.assert_array_equal(create_backend(weights, backend_name)(*inputs), first)
-    assert sorted(cache.iterdir()) == kept
+    assert sorted(cache.iterdir()) == cache_entries
 
 
 def test_network_in_memory_is_not_cached(network: Isomer, cache: Path, inputs: tuple[Image, Image]) -> None:
     pytest.importorskip("openvino")
     before = sorted(cache.iterdir()) if cache.exists() else []
-    found = create_backend(network, "openvino")(*inputs)
-    np.testing.assert_allclose(found, TorchBackend(network, "cpu")(*inputs), atol=2e-2)
+    actual = create_backend(network, "openvino")(*inputs)
+    np.testing.assert_allclose(actual, TorchBackend(network, "cpu")(*inputs), atol=2e-2)
     assert (sorted(cache.iterdir()) if cache.exists() else []) == before
 
 
@@ -155,7 +155,7 @@ def test_cached_network_needs_no_pytorch(weights: Path) -> None:
 def test_segmenters_match_in_both_backends(weights: Path, images: list[Image]) -> None:
     pytest.importorskip("openvino")
     maps = [
-        np.stack([found.probability for found in Segmenter(weights, size=96, backend=name, device="cpu")(images)])
+        np.stack([result.probability for result in Segmenter(weights, size=96, backend=name, device="cpu")(images)])
         for name in ("torch", "openvino")
     ]
     assert region_similarity(*maps) >= 0.995
@@ -172,9 +172,9 @@ def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: 
         for _ in range(count):
             next(stream)
         stream.close()
-    for found, right in zip(segmenter(images), expected, strict=True):
-        assert found.index == right.index
-        np.testing.assert_allclose(found.probability, right.probability, atol=1e-4)
+    for actual, expected_result in zip(segmenter(images), expected, strict=True):
+        assert actual.index == expected_result.index
+        np.testing.assert_allclose(actual.probability, expected_result.probability, atol=1e-4)
 
 
 @pytest.fixture(scope="session")

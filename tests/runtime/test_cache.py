@@ -63,7 +63,7 @@ def test_damaged_compiled_network_is_compiled_again(tmp_path: Path, monkeypatch:
 
 
 def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    def raise_disk_full(made: str, folder: Path) -> None:
+    def raise_disk_full(network: str, folder: Path) -> None:
         raise OSError(28, "No space left on device")
 
     caplog.set_level(logging.INFO, "isomer")
@@ -77,7 +77,7 @@ def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog
 def test_result_of_a_faster_process_is_used(tmp_path: Path) -> None:
     folder = tmp_path / "openvino-0"
 
-    def write_after_other_process(made: str, new_folder: Path) -> None:
+    def write_after_other_process(network: str, new_folder: Path) -> None:
         folder.mkdir()
         (folder / "network").write_text("theirs")
         (new_folder / "network").write_text("ours")

@@ -16,7 +16,7 @@ from isomer.runtime.convert_appearance import export_appearance  # noqa: E402
 @pytest.mark.skipif(
     tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
 )
-def test_the_file_computes_what_pytorch_does_for_another_size(tmp_path: Path) -> None:
+def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path) -> None:
     torch.manual_seed(0)
     network = AppearanceNetwork().eval()
     file = tmp_path / "appearance.onnx"

@@ -36,9 +36,9 @@ def test_openvino_matches_pytorch_for_any_batch_and_size(network: Isomer, tmp_pa
     with torch.inference_mode():
         logits = network(*torch.from_numpy(normalized))
     inputs = images if processing else normalized
-    (found,) = compiled({"frames": inputs[0], "flows": np.ascontiguousarray(inputs[1])}).values()
+    (actual,) = compiled({"frames": inputs[0], "flows": np.ascontiguousarray(inputs[1])}).values()
     expected = logits.sigmoid()[:, 0] if processing else logits
-    np.testing.assert_allclose(found, expected.numpy(), atol=1e-3 if processing else 2e-2)
+    np.testing.assert_allclose(actual, expected.numpy(), atol=1e-3 if processing else 2e-2)
 
 
 def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -108,20 +108,20 @@ def test_int8_file_works_as_a_model_and_its_accuracy_is_printed(
     out = tmp_path / "int8" / "net.xml"
     out.parent.mkdir()
     assert main(["export", str(weights), "-o", str(out), "--format", "openvino", "--int8", str(clip)]) == 0
-    reported = re.search(r"over 2 frames held back, .* by (\S+) in the mean, .* J = (\S+)", capsys.readouterr().out)
-    assert reported
+    match = re.search(r"over 2 frames held back, .* by (\S+) in the mean, .* J = (\S+)", capsys.readouterr().out)
+    assert match
     kinds = [(node.get_type_name(), node.get_output_element_type(0)) for node in ov.Core().read_model(out).get_ops()]
     assert sum(kind == "FakeQuantize" for kind, _ in kinds) > 50
     assert sum(kind == "Constant" and str(dtype) == "<Type: 'int8_t'>" for kind, dtype in kinds) > 50
 
     segmenter_inputs = list(Segmenter(weights, backend="torch", key_interval=1).network_inputs(open_frames(clip)))
     inputs = [np.concatenate(images) for images in zip(*segmenter_inputs[3::4], strict=True)]
-    expected, found = create_backend(weights, "torch", "cpu")(*inputs), create_backend(out)(*inputs)
-    assert float(reported[1]) == pytest.approx(float(np.abs(found - expected).mean()), rel=0.1)
-    masks = zip(expected >= 0.5, found >= 0.5, strict=True)
-    assert float(reported[2]) == pytest.approx(np.mean([(a & b).sum() / (a | b).sum() for a, b in masks]), abs=0.02)
-    np.testing.assert_array_equal(found, create_backend(str(out), "openvino")(*inputs))
-    assert 0 < np.abs(found - expected).mean() < 0.1
+    expected, actual = create_backend(weights, "torch", "cpu")(*inputs), create_backend(out)(*inputs)
+    assert float(match[1]) == pytest.approx(float(np.abs(actual - expected).mean()), rel=0.1)
+    masks = zip(expected >= 0.5, actual >= 0.5, strict=True)
+    assert float(match[2]) == pytest.approx(np.mean([(a & b).sum() / (a | b).sum() for a, b in masks]), abs=0.02)
+    np.testing.assert_array_equal(actual, create_backend(str(out), "openvino")(*inputs))
+    assert 0 < np.abs(actual - expected).mean() < 0.1
     for height, width in ((32, 64), (160, 96)):  # not the calibrated size
         images = np.zeros((2, height, width, 3), np.uint8)
         assert create_backend(out)(images, images).shape == (2, height, width)

@@ -50,9 +50,9 @@ def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -
         segmenter = Segmenter(model, size=320, key_interval=1, edges="map", **options)
         return np.stack([result.probability for result in segmenter(frames)])
 
-    expected, found = maps("x86_64", backend="openvino", precision="float"), maps("x86_64", backend="openvino")
+    expected, actual = maps("x86_64", backend="openvino", precision="float"), maps("x86_64", backend="openvino")
     similarity = RegionSimilarity()
-    for pair in zip(expected, found, strict=True):
+    for pair in zip(expected, actual, strict=True):
         similarity.step(*(np.where(map_ >= 0.5, 255, 0).astype(np.uint8) for map_ in pair))
     assert 0.95 < similarity.result().mean < 1
     # Other processors and backends use float32.
@@ -78,8 +78,8 @@ def test_segmenting_imports_no_pytorch(tmp_path: Path) -> None:
         "sys.exit(main(['segment', sys.argv[1], '-o', sys.argv[2], '--output', 'masks', '--stride', '24', '-q']))"
     )
     clip = Path(__file__).resolve().parents[2] / "examples" / "clip.mp4"
-    done = subprocess.run([sys.executable, "-c", code, clip, tmp_path / "masks"], capture_output=True, text=True)
-    assert done.returncode == 0, done.stderr
+    process = subprocess.run([sys.executable, "-c", code, clip, tmp_path / "masks"], capture_output=True, text=True)
+    assert process.returncode == 0, process.stderr
     assert len(list((tmp_path / "masks").iterdir())) == 3
 
 
@@ -117,9 +117,9 @@ def test_other_checkpoints_need_pytorch(tmp_path: Path) -> None:
     )
     clip = Path(__file__).resolve().parents[2] / "examples" / "clip.mp4"
     words = ["segment", clip, "--model", tmp_path / "own.safetensors", "-o", tmp_path / "out.mp4"]
-    done = subprocess.run([sys.executable, "-c", code, *map(str, words)], capture_output=True, text=True)
-    assert done.returncode == 2
-    assert done.stderr.splitlines()[-1] == f"isomer: own.safetensors: needs torch; {how_to_install('torch')}"
+    process = subprocess.run([sys.executable, "-c", code, *map(str, words)], capture_output=True, text=True)
+    assert process.returncode == 2
+    assert process.stderr.splitlines()[-1] == f"isomer: own.safetensors: needs torch; {how_to_install('torch')}"
     assert sorted(path.name for path in tmp_path.iterdir()) == ["own.safetensors"]
 
 

@@ -18,9 +18,9 @@ def test_the_object_of_one_frame_is_found_in_another(runtime):
     sam = Sam2(runtime)
     (first, labels), (last, truth) = FRAMES[0], FRAMES[-1]
     memory = sam.memorize(sam.encode(first.image), (labels == 2) - np.float32(0.5))
-    found = max(sam.decode(sam.attend(sam.encode(last.image), [memory])), key=lambda proposal: proposal.quality)
-    assert found.is_visible
-    assert iou(cv2.resize(found.logits, (WIDTH, HEIGHT)) > 0, truth == 2) > 0.9
+    best_proposal = max(sam.decode(sam.attend(sam.encode(last.image), [memory])), key=lambda proposal: proposal.quality)
+    assert best_proposal.is_visible
+    assert iou(cv2.resize(best_proposal.logits, (WIDTH, HEIGHT)) > 0, truth == 2) > 0.9
 
 
 def test_threads_can_share_a_network():
@@ -30,12 +30,12 @@ def test_threads_can_share_a_network():
     def decode(x):
         return sam.decode(features, [(x, 0.5, PointKind.INSIDE)])[0].logits
 
-    places = np.linspace(0.1, 0.9, 12)
+    positions = np.linspace(0.1, 0.9, 12)
     with ThreadPoolExecutor(4) as pool:
-        np.testing.assert_array_equal(list(pool.map(decode, places)), list(map(decode, places)))
+        np.testing.assert_array_equal(list(pool.map(decode, positions)), list(map(decode, positions)))
 
 
-def test_the_parts_track_as_the_library_does():
+def test_converted_modules_track_like_transformers():
     torch, transformers = pytest.importorskip("torch"), pytest.importorskip("transformers")
     from isomer.runtime import convert_sam2 as parts
 

@@ -24,13 +24,13 @@ def create_sample(seed: int) -> Sample:
     return Sample(Path(str(seed)), features.astype(np.float16), details, target, np.ones_like(target))
 
 
-def test_crops_of_features_and_target_are_of_the_same_place() -> None:
+def test_crops_of_features_and_target_are_aligned() -> None:
     sampler = BatchSampler([create_sample(seed) for seed in range(5)])
     for _ in range(20):
-        features, details, target, known = sampler.draw()
+        features, details, target, known_mask = sampler.draw()
         batch, rows, columns, _ = features.shape
         assert details.shape == (batch, 6, 4 * rows, 4 * columns)
-        assert target.shape == known.shape == (batch, 1, 2 * rows, 2 * columns)
+        assert target.shape == known_mask.shape == (batch, 1, 2 * rows, 2 * columns)
         torch.testing.assert_close(features[..., -1], target[:, 0, ::2, ::2])
 
 

@@ -34,7 +34,7 @@ def test_configs_exist() -> None:
     }
 
 
-def test_training_data_in_the_root_have_its_name() -> None:
+def test_data_source_is_named_after_the_root_folder() -> None:
     assert load_config(Path("finetune"), ["data.root=some/animals"]).data.sources == ["animals"]
 
 

@@ -12,11 +12,11 @@ from isomer.training.click_samples import GRID, HEIGHT, WIDTH, ViewSampler, clic
 
 
 def test_a_click_goes_into_the_largest_error() -> None:
-    found, mask = np.zeros((2, 1, *GRID), np.float32)
+    prediction, mask = np.zeros((2, 1, *GRID), np.float32)
     mask[0, 10:30, 10:30] = 1  # missing
-    found[0, 40:44, 50:54] = 1  # not an object
+    prediction[0, 40:44, 50:54] = 1  # not an object
     discs = np.zeros((1, 2, *GRID), np.float32)
-    click_errors(found, mask, discs, np.random.default_rng(0))
+    click_errors(prediction, mask, discs, np.random.default_rng(0))
     assert discs[0, 0, 10:30, 10:30].max() == 1
     assert not discs[0, 1].any()
 

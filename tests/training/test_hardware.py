@@ -36,14 +36,14 @@ def test_worker_batches_need_no_shared_memory(config_file: Path) -> None:
         "    print(sum(len(batch.frame) for batch in loader))\n"
     )
     (config_file.parent / "load.py").write_text(code)
-    done = subprocess.run(
+    process = subprocess.run(
         [sys.executable, config_file.parent / "load.py"],
         capture_output=True,
         text=True,
         timeout=300,
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (20_000, 20_000)),
     )
-    assert done.stdout == "8\n", done.stderr
+    assert process.stdout == "8\n", process.stderr
 
 
 @pytest.mark.skipif(torch.cuda.is_available(), reason="needs a machine without a GPU")

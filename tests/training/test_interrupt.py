@@ -8,19 +8,19 @@ import pytest
 from isomer.training.interrupt import STOP_SIGNALS, StopRequest
 
 
-@pytest.mark.parametrize("number", STOP_SIGNALS)
-def test_first_signal_is_recorded_and_the_next_reaches_the_old_handler(number: int) -> None:
-    received: list[int] = []
-    previous_handler = signal.signal(number, lambda number, frame: received.append(number))
+@pytest.mark.parametrize("signal_number", STOP_SIGNALS)
+def test_first_signal_is_recorded_and_the_next_reaches_the_old_handler(signal_number: int) -> None:
+    received_signals: list[int] = []
+    previous_handler = signal.signal(signal_number, lambda signal_number, frame: received_signals.append(signal_number))
     try:
         with StopRequest() as stop:
             assert not stop.is_set
-            os.kill(os.getpid(), number)
-            assert (stop.is_set, received) == (True, [])
-            os.kill(os.getpid(), number)
-            assert received == [number]
+            os.kill(os.getpid(), signal_number)
+            assert (stop.is_set, received_signals) == (True, [])
+            os.kill(os.getpid(), signal_number)
+            assert received_signals == [signal_number]
     finally:
-        signal.signal(number, previous_handler)
+        signal.signal(signal_number, previous_handler)
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGHUP"), reason="this system has no SIGHUP")

@@ -54,9 +54,11 @@ def test_all_weights_have_gradients(config_file: Path, encoder: str) -> None:
     model = build_model(config.model).train()
     samples = build_samples(config)
     loop._losses(model, model, collate([samples[i] for i in range(4)]), config.loss).sum().backward()
-    without = [name for name, p in model.named_parameters() if p.grad is None or not p.grad.abs().sum() > 0]
+    names_without_gradient = [
+        name for name, p in model.named_parameters() if p.grad is None or not p.grad.abs().sum() > 0
+    ]
     shifts = ("conv_mask.bias", "soft_weights.bias")  # a softmax follows: their gradient is 0 but for rounding
-    assert [name for name in without if not name.endswith(shifts)] == []
+    assert [name for name in names_without_gradient if not name.endswith(shifts)] == []
 
 
 def test_only_frozen_parts_keep_their_weights(config_file: Path) -> None:
@@ -71,8 +73,8 @@ def test_only_frozen_parts_keep_their_weights(config_file: Path) -> None:
     start = dict(build_model(config.model).named_parameters())
     assert train(config)
     end = dict(load_checkpoint(config.output / "last.safetensors").named_parameters())
-    same = {name for name in start if torch.equal(start[name], end[name])}
-    assert same == frozen
+    unchanged_names = {name for name in start if torch.equal(start[name], end[name])}
+    assert unchanged_names == frozen
 
 
 def test_mixed_precision_works_on_one_device(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -107,11 +109,11 @@ class Killed(BaseException):
 
 def train_until_killed(config: TrainConfig, step: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Start a run that ends in a step, before its checkpoint."""
-    note = Log.step
+    original_step = Log.step
 
-    def die(self: Log, now: int, *arguments: object) -> None:
-        note(self, now, *arguments)  # type: ignore[arg-type]
-        if now == step:
+    def die(self: Log, current_step: int, *arguments: object) -> None:
+        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+        if current_step == step:
             raise Killed
 
     with monkeypatch.context() as patch:
@@ -126,16 +128,16 @@ def test_killed_run_resumes_exactly(
 ) -> None:
     """MiT-B0 has drop path, so random numbers matter too."""
     options = ["model.encoder=mit_b0", "save_every=2", "optimizer.steps=5", "data.workers=0"]
-    whole = load_config(config_file, [*options, f"output={tmp_path / 'whole'}"])
-    assert train(whole)
+    reference_config = load_config(config_file, [*options, f"output={tmp_path / 'whole'}"])
+    assert train(reference_config)
 
     config = load_config(config_file, options)
     train_until_killed(config, step, monkeypatch)
     resumable = (config.output / "last.pt").exists()
     assert resumable == (step > 1)
     assert train(config, resume=resumable)
-    assert read_weights(config.output) == read_weights(whole.output)
-    assert read_scalars(config.output) == read_scalars(whole.output)
+    assert read_weights(config.output) == read_weights(reference_config.output)
+    assert read_scalars(config.output) == read_scalars(reference_config.output)
 
 
 TRAPEZOID_OPTIONS = ["save_every=1", "optimizer.schedule=trapezoid", "optimizer.decay=2", "data.finish_sizes=[96]"]
@@ -147,13 +149,13 @@ def test_number_of_steps_can_change_before_the_decay(
 ) -> None:
     """The weights are the same as with this number from the start, including the steps with `finish_sizes`."""
     changed = [*TRAPEZOID_OPTIONS, f"optimizer.steps={steps}", f"optimizer.decay={decay}"]
-    whole = load_config(config_file, [*changed, f"output={tmp_path / 'whole'}"])
-    assert train(whole)
+    reference_config = load_config(config_file, [*changed, f"output={tmp_path / 'whole'}"])
+    assert train(reference_config)
     first = load_config(config_file, [*TRAPEZOID_OPTIONS, "optimizer.steps=5"])
     train_until_killed(first, saved, monkeypatch)
     assert train(load_config(config_file, changed), resume=True)
-    assert read_weights(first.output) == read_weights(whole.output)
-    assert read_scalars(first.output) == read_scalars(whole.output)
+    assert read_weights(first.output) == read_weights(reference_config.output)
+    assert read_scalars(first.output) == read_scalars(reference_config.output)
 
 
 def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -178,11 +180,11 @@ def test_run_resumes_exactly_after_ctrl_c(
 ) -> None:
     options = ["save_every=100", "data.workers=1"]
     assert main(["train", str(config_file), f"output={tmp_path / 'whole'}", *options]) == 0
-    note = Log.step
+    original_step = Log.step
 
-    def interrupt(self: Log, now: int, *arguments: object) -> None:
-        note(self, now, *arguments)  # type: ignore[arg-type]
-        if now == 0:
+    def interrupt(self: Log, current_step: int, *arguments: object) -> None:
+        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+        if current_step == 0:
             os.kill(os.getpid(), signal.SIGINT)
 
     handler = signal.getsignal(signal.SIGINT)
@@ -222,8 +224,8 @@ def faults():
     return resource.getrusage(resource.RUSAGE_SELF).ru_minflt - before
 print(faults(), faults())
 """
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-    first, second = map(int, done.stdout.split())
+    process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    first, second = map(int, process.stdout.split())
     assert second < first / 10
 
 
@@ -242,8 +244,8 @@ def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch
     report = json.loads((config.output / "not_finite_0.json").read_text())
     samples = build_samples(config)
     assert report["sources"] == [list(samples[i].sources) for i in range(8, 12)]
-    kept = load_checkpoint(config.output / "last.safetensors")
-    assert all(p.isfinite().all() for p in kept.parameters())
+    saved_model = load_checkpoint(config.output / "last.safetensors")
+    assert all(p.isfinite().all() for p in saved_model.parameters())
 
 
 def test_full_disk_keeps_the_earlier_checkpoint(config_file: Path) -> None:
@@ -307,13 +309,13 @@ def test_output_folder_is_locked(
 ) -> None:
     (tmp_path / "run").mkdir()
     (tmp_path / "run" / ".isomer-lock").touch()  # left by a process that was killed
-    note, codes = Log.step, []
+    original_step, codes = Log.step, []
 
-    def step(self: Log, now: int, *arguments: object) -> None:
-        note(self, now, *arguments)  # type: ignore[arg-type]
-        if now < 2 and len(codes) == now:  # before and after the first checkpoint
+    def step(self: Log, current_step: int, *arguments: object) -> None:
+        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+        if current_step < 2 and len(codes) == current_step:  # before and after the first checkpoint
             codes.append(-1)
-            codes[now] = main(["train", str(config_file), *now * ["--resume"]])
+            codes[current_step] = main(["train", str(config_file), *current_step * ["--resume"]])
 
     monkeypatch.setattr(Log, "step", step)
     assert main(["train", str(config_file)]) == 0
@@ -339,21 +341,21 @@ def test_validation_averages_both_kinds_of_flow(config_file: Path, data: Path, t
     assert config.validation is not None
     torch.manual_seed(0)
     model = build_model(config.model).eval()
-    both = Validator(config.validation, tmp_path)
-    assert list(both.sequences) == ["1", "4"]
-    scores = both(model)
+    validator = Validator(config.validation, tmp_path)
+    assert list(validator.sequences) == ["1", "4"]
+    scores = validator(model)
     assert scores["J&F"] == pytest.approx((scores["J&F DIS"] + scores["J&F stored"]) / 2)
     assert scores["J&F"] == pytest.approx((scores["J"] + scores["F"]) / 2)
     assert scores["J"] == pytest.approx((scores["J/1"] + scores["J/4"]) / 2)
     assert scores["J&F DIS"] != scores["J&F stored"]
 
     (tmp_path / "val/4/flow/00001.png").unlink()
-    alone = Validator(config.validation, tmp_path)(model)
-    assert alone["J&F"] == scores["J&F DIS"]
-    assert not any("stored" in name for name in alone)
-    without = load_config(config_file, [*options, "validation.exclude=['0', '2']"]).validation
-    assert without is not None
-    assert list(Validator(without, tmp_path).sequences) == ["1", "3", "4", "5"]
+    dis_scores = Validator(config.validation, tmp_path)(model)
+    assert dis_scores["J&F"] == scores["J&F DIS"]
+    assert not any("stored" in name for name in dis_scores)
+    validation_with_exclusions = load_config(config_file, [*options, "validation.exclude=['0', '2']"]).validation
+    assert validation_with_exclusions is not None
+    assert list(Validator(validation_with_exclusions, tmp_path).sequences) == ["1", "3", "4", "5"]
 
 
 def test_training_sequences_are_selected_by_name(config_file: Path, data: Path) -> None:
@@ -390,8 +392,8 @@ def test_shared_batch_norm_supports_bfloat16(tmp_path: Path) -> None:
 
 def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_path: Path) -> None:
     options = ["optimizer.steps=4", "model.fusion=isomer", "optimizer.warmup=0"]
-    alone = load_config(config_file, [*options, f"output={tmp_path / 'alone'}"])
-    assert train(alone)
+    single_config = load_config(config_file, [*options, f"output={tmp_path / 'alone'}"])
+    assert train(single_config)
     launch = [
         sys.executable,
         "-m",
@@ -405,12 +407,12 @@ def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_pat
     environment = os.environ | {"OMP_NUM_THREADS": "1"}
     result = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=240)
     assert result.returncode == 0, result.stderr
-    shared, single = read_scalars(tmp_path / "run"), read_scalars(alone.output)
+    shared, single = read_scalars(tmp_path / "run"), read_scalars(single_config.output)
     assert shared.keys() == single.keys() == {1, 2, 3, 4}
     for step, value in single.items():
         assert shared[step] == pytest.approx(value, rel=2e-4)
     assert read_scalars(tmp_path / "run", "gradient_norm")[4] == pytest.approx(
-        read_scalars(alone.output, "gradient_norm")[4], rel=5e-3
+        read_scalars(single_config.output, "gradient_norm")[4], rel=5e-3
     )
 
 
@@ -434,10 +436,15 @@ def test_each_sample_is_used_once(processes: int, accumulate: int, size: int, st
     batch = processes * accumulate * size
     config = OptimizerConfig(steps=4, batch=batch, accumulate=accumulate)
     lists = [list(MicroBatches(config, start, rank, processes)) for rank in range(processes)]
-    assert all(len(part) == size for parts in lists for part in parts)
+    assert all(len(micro_batch) == size for micro_batches in lists for micro_batch in micro_batches)
     for step in range(4 - start):
-        seen = [i for parts in lists for part in parts[step * accumulate : (step + 1) * accumulate] for i in part]
-        assert sorted(seen) == list(range((start + step) * batch, (start + step + 1) * batch))
+        indices = [
+            i
+            for micro_batches in lists
+            for micro_batch in micro_batches[step * accumulate : (step + 1) * accumulate]
+            for i in micro_batch
+        ]
+        assert sorted(indices) == list(range((start + step) * batch, (start + step + 1) * batch))
 
 
 def test_indivisible_batch_is_refused() -> None:
@@ -461,8 +468,8 @@ def test_training_starts_from_initial_weights(config_file: Path, tmp_path: Path)
     torch.manual_seed(9)
     start = Isomer(IsomerConfig(head_width=16))
     save_model(start, tmp_path / "start.safetensors")
-    built = build_model(load_config(config_file, [f"model.init={tmp_path / 'start.safetensors'}"]).model)
-    for name, value in built.state_dict().items():
+    model = build_model(load_config(config_file, [f"model.init={tmp_path / 'start.safetensors'}"]).model)
+    for name, value in model.state_dict().items():
         assert torch.equal(value, start.state_dict()[name])
     shipped = ["model.encoder=efficientnet_lite0", "model.init=isomer_efficientnet_lite0", "model.head_width=64"]
     assert build_model(load_config(config_file, shipped).model).training
@@ -488,5 +495,5 @@ def test_100_steps_reduce_the_validation_error(config_file: Path) -> None:
     losses = read_scalars(config.output)
     assert losses[100] < 0.9 * losses[25]
     best = load_checkpoint(config.output / "best.safetensors")
-    again = Validator(config.validation, config.data.root)(best)
-    assert again["J&F"] == pytest.approx(max(scores.values()), abs=2e-3)
+    best_scores = Validator(config.validation, config.data.root)(best)
+    assert best_scores["J&F"] == pytest.approx(max(scores.values()), abs=2e-3)

@@ -15,43 +15,43 @@ def batch(seed: int = 0, size: int = 12) -> tuple[torch.Tensor, torch.Tensor, to
     generator = torch.Generator().manual_seed(seed)
     logits = torch.randn(3, 1, size, size, generator=generator)
     target = (torch.rand(3, 1, size, size, generator=generator) > 0.6).float()
-    known = (torch.rand(3, 1, size, size, generator=generator) > 0.2).float()
-    return logits, target, known
+    known_mask = (torch.rand(3, 1, size, size, generator=generator) > 0.2).float()
+    return logits, target, known_mask
 
 
 def naive_segmentation_loss(
-    logits: torch.Tensor, target: torch.Tensor, known: torch.Tensor, iou: float, boundary: float = 0.0
+    logits: torch.Tensor, target: torch.Tensor, known_mask: torch.Tensor, iou: float, boundary: float = 0.0
 ) -> float:
     total = 0.0
     for image in range(len(logits)):
-        entropy = both = either = count = 0.0
-        z, t, k = (x[image, 0] for x in (logits, target, known))
+        entropy = intersection = union = count = 0.0
+        z, t, k = (x[image, 0] for x in (logits, target, known_mask))
         for y, x in k.nonzero().tolist():
             window = t[max(y - 15, 0) : y + 16, max(x - 15, 0) : x + 16]
             weight = 1 + boundary * abs(float(window.mean() - t[y, x]))
             p, inside = 1 / (1 + math.exp(-z[y, x])), float(t[y, x])
             entropy -= weight * math.log(p if inside else 1 - p)
-            both += weight * p * inside
-            either += weight * (p + inside - p * inside)
+            intersection += weight * p * inside
+            union += weight * (p + inside - p * inside)
             count += weight
-        total += entropy / count + iou * (1 - (both + 1) / (either + 1))
+        total += entropy / count + iou * (1 - (intersection + 1) / (union + 1))
     return total / len(logits)
 
 
 @pytest.mark.parametrize(("iou", "boundary", "size"), [(0.0, 0.0, 12), (2.5, 0.0, 12), (1.0, 0.0, 12), (1.0, 3.0, 40)])
 def test_segmentation_loss_matches_its_definition(iou: float, boundary: float, size: int) -> None:
-    logits, target, known = batch(size=size)
-    loss = segmentation_loss(logits, target, known, iou, boundary).item()
-    assert loss == pytest.approx(naive_segmentation_loss(logits, target, known, iou, boundary), rel=1e-5)
+    logits, target, known_mask = batch(size=size)
+    loss = segmentation_loss(logits, target, known_mask, iou, boundary).item()
+    assert loss == pytest.approx(naive_segmentation_loss(logits, target, known_mask, iou, boundary), rel=1e-5)
 
 
 def test_unknown_pixels_have_no_gradient() -> None:
-    logits, target, known = batch()
+    logits, target, known_mask = batch()
     logits.requires_grad_(True)
     for boundary in (0.0, 5.0):
-        (gradient,) = torch.autograd.grad(segmentation_loss(logits, target, known, 1.0, boundary), logits)
-        assert (gradient[known == 0] == 0).all()
-        assert (gradient[known == 1] != 0).all()
+        (gradient,) = torch.autograd.grad(segmentation_loss(logits, target, known_mask, 1.0, boundary), logits)
+        assert (gradient[known_mask == 0] == 0).all()
+        assert (gradient[known_mask == 1] != 0).all()
 
 
 def test_boundary_weight_increases_errors_at_the_boundary() -> None:
@@ -61,39 +61,39 @@ def test_boundary_weight_increases_errors_at_the_boundary() -> None:
     at_edge, far_away = perfect.clone(), perfect.clone()
     at_edge[..., 28:30, 40:50] *= -1
     far_away[..., 2:4, 2:12] *= -1
-    known = torch.ones_like(target)
-    flat = [segmentation_loss(z, target, known).item() for z in (at_edge, far_away)]
-    weighted = [segmentation_loss(z, target, known, 1.0, 5.0).item() for z in (at_edge, far_away)]
+    known_mask = torch.ones_like(target)
+    flat = [segmentation_loss(z, target, known_mask).item() for z in (at_edge, far_away)]
+    weighted = [segmentation_loss(z, target, known_mask, 1.0, 5.0).item() for z in (at_edge, far_away)]
     assert flat[0] == pytest.approx(flat[1], rel=1e-5)
     assert weighted[0] > 1.3 * weighted[1]
 
 
 def test_loss_is_the_mean_over_parts_of_the_batch() -> None:
     """Therefore two processes equal one with twice the batch."""
-    logits, target, known = batch(size=16)
-    halves = [slice(0, 1), slice(1, 2), slice(2, 3)]
+    logits, target, known_mask = batch(size=16)
+    slices = [slice(0, 1), slice(1, 2), slice(2, 3)]
     heat = torch.nn.functional.avg_pool2d(logits, 4)
-    whole = segmentation_loss(logits, target, known) + heat_map_loss([heat], target, known)
-    parts = [
-        segmentation_loss(logits[s], target[s], known[s]) + heat_map_loss([heat[s]], target[s], known[s])
-        for s in halves
+    batch_loss = segmentation_loss(logits, target, known_mask) + heat_map_loss([heat], target, known_mask)
+    sample_losses = [
+        segmentation_loss(logits[s], target[s], known_mask[s]) + heat_map_loss([heat[s]], target[s], known_mask[s])
+        for s in slices
     ]
-    assert whole.item() == pytest.approx(torch.stack(parts).mean().item(), rel=1e-5)
+    assert batch_loss.item() == pytest.approx(torch.stack(sample_losses).mean().item(), rel=1e-5)
 
 
 def test_heat_map_loss_compares_with_the_mean_mask_of_each_cell() -> None:
     target = torch.zeros(1, 1, 8, 8)
     target[..., :4, :4] = 1
     target[..., :2, 4:] = 1
-    known = torch.ones_like(target)
-    share = torch.tensor([[[[1.0, 0.5], [0.0, 0.0]]]])
+    known_mask = torch.ones_like(target)
+    fraction = torch.tensor([[[[1.0, 0.5], [0.0, 0.0]]]])
     heat = torch.tensor([[[[2.0, -1.0], [0.5, -3.0]]]])
-    expected = torch.nn.functional.binary_cross_entropy_with_logits(heat, share)
-    assert heat_map_loss([heat, heat], target, known).item() == pytest.approx(expected.item(), rel=1e-6)
-    assert heat_map_loss([], target, known).item() == 0
+    expected = torch.nn.functional.binary_cross_entropy_with_logits(heat, fraction)
+    assert heat_map_loss([heat, heat], target, known_mask).item() == pytest.approx(expected.item(), rel=1e-6)
+    assert heat_map_loss([], target, known_mask).item() == 0
 
 
-def test_cosine_schedule() -> None:
+def test_cosine_schedule_warms_up_and_decays_to_the_final_factor() -> None:
     config = OptimizerConfig(steps=1000, warmup=10, final=0.1)
     assert learning_rate_factor(config, 0) == pytest.approx(0.1, rel=1e-3)
     assert learning_rate_factor(config, 4) == pytest.approx(0.5, rel=1e-3)
@@ -103,7 +103,7 @@ def test_cosine_schedule() -> None:
     assert learning_rate_factor(constant, 999) == 1
 
 
-def test_trapezoid_schedule() -> None:
+def test_trapezoid_schedule_is_constant_between_warm_up_and_decay() -> None:
     config = OptimizerConfig(steps=1000, warmup=10, final=0.1, schedule="trapezoid", decay=400)
     longer = config.model_copy(update={"steps": 1500})
     assert learning_rate_factor(config, 4) == pytest.approx(0.5)

@@ -135,11 +135,11 @@ def test_command_writes_a_smaller_network_that_can_be_trained(
     assert hidden["fusion_module0.transformer_ffn_layers.0"] < 192
     with safe_open(output, "pt") as file:
         assert "tolerance 0.5, 2 batches" in file.metadata()["isomer"]
-    built = build_model(load_config(config_file, [f"model.init={output}"]).model)
-    assert built.config == pruned.config
-    assert built.training
-    again = prune(built.eval(), pairs(), 0.5, ["fusion_module1"])
-    assert again.config.hidden.keys() == hidden.keys() | {"fusion_module1.transformer_ffn_layers.0"}
+    model = build_model(load_config(config_file, [f"model.init={output}"]).model)
+    assert model.config == pruned.config
+    assert model.training
+    pruned_twice = prune(model.eval(), pairs(), 0.5, ["fusion_module1"])
+    assert pruned_twice.config.hidden.keys() == hidden.keys() | {"fusion_module1.transformer_ffn_layers.0"}
 
 
 @pytest.mark.parametrize(
