@@ -42,8 +42,8 @@ def panning(step: int, count: int, seed: int = 0) -> list[NDArray[np.uint8]]:
     return [np.ascontiguousarray(wide[:, i * step : i * step + 128]) for i in range(count)]
 
 
-class Recorder:
-    """Says which frames it was asked about: the flow is the distance in time, in x."""
+class RecordingEstimator:
+    """Records the frame pairs it gets; the flow in x is `motion` times the distance of the frames."""
 
     def __init__(self, motion: float = 1.0) -> None:
         self.pairs: list[tuple[int, int]] = []
@@ -70,7 +70,7 @@ def test_dis_measures_in_pixels_of_its_own_grid() -> None:
     assert np.median(flow[8:-8, 8:-8, 0]) == pytest.approx(-2, abs=0.1)
 
 
-def middlebury_colour(u: float, v: float) -> NDArray[np.float64]:
+def middlebury_color(u: float, v: float) -> NDArray[np.float64]:
     """Transcribe the wheel's definition for one vector of at most unit length."""
     wheel = []
     for count, start, end in (
@@ -85,22 +85,22 @@ def middlebury_colour(u: float, v: float) -> NDArray[np.float64]:
             wheel.append([a + (b - a) * i / count for a, b in zip(start, end, strict=True)])
     position = (np.arctan2(-v, -u) / np.pi + 1) / 2 * (len(wheel) - 1)
     low = int(np.floor(position))
-    share = position - low
-    colour = (1 - share) * np.array(wheel[low]) + share * np.array(wheel[(low + 1) % len(wheel)])
-    return 255 - np.hypot(u, v) * (255 - colour)
+    weight = position - low
+    color = (1 - weight) * np.array(wheel[low]) + weight * np.array(wheel[(low + 1) % len(wheel)])
+    return 255 - np.hypot(u, v) * (255 - color)
 
 
 @given(st.floats(0, 2 * np.pi), st.floats(0, 1))
-def test_colours_are_the_middlebury_wheels(angle: float, speed: float) -> None:
+def test_flow_colors_match_the_middlebury_wheel(angle: float, speed: float) -> None:
     u, v = np.float32(speed * np.cos(angle)), np.float32(speed * np.sin(angle))
     if abs(v) < 1e-5:  # the wheel is not closed: its two ends meet at v = 0, where the sign of a rounding decides
         return
     image = flow_to_image(np.full((1, 1, 2), (u, v), np.float32), scale=1.0)
     # Levels are cut to whole ones; half a step of speed and of direction add less than half a level each.
-    assert np.abs(image[0, 0] - middlebury_colour(float(u), float(v))).max() < 2
+    assert np.abs(image[0, 0] - middlebury_color(float(u), float(v))).max() < 2
 
 
-def test_stillness_is_white_and_noise_stays_pale() -> None:
+def test_zero_flow_is_white_and_noise_stays_pale() -> None:
     assert (flow_to_image(np.zeros((64, 64, 2), np.float32)) == 255).all()
     noise = np.random.default_rng(0).normal(0, 0.02, (256, 256, 2)).astype(np.float32)
     assert flow_to_image(noise).min() > 230
@@ -113,8 +113,8 @@ def test_scale_is_a_high_percentile_above_the_floor() -> None:
     assert motion_scale(flow / 100) == pytest.approx(np.hypot(100, 100) / 256)
 
 
-def test_flow_looks_one_frame_ahead_and_back_from_the_last() -> None:
-    estimator = Recorder()
+def test_flow_leads_to_the_next_frame_and_from_the_last_to_the_previous() -> None:
+    estimator = RecordingEstimator()
     results = list(frames_with_flow(video(panning(1, 5)), estimator, max_step=1))
     assert [frame.index for frame, _ in results] == [0, 1, 2, 3, 4]
     assert estimator.pairs == [(0, 1), (1, 2), (2, 3), (3, 4), (4, 3)]
@@ -122,37 +122,37 @@ def test_flow_looks_one_frame_ahead_and_back_from_the_last() -> None:
 
 
 def test_both_directions_of_the_same_motion_agree() -> None:
-    moving = list(select_key_frames(video(panning(3, 6)), DISFlow(), max_step=1, both=True))
-    assert [m.starts_shot for m in moving] == [True] + [False] * 5
-    for m in moving:
-        assert m.steps == (1, 1)
-        for flow in m.flows:
-            assert abs(float(np.median(flow[..., 0])) - float(np.median(moving[2].flows[0][..., 0]))) < 0.1
-    assert moving[0].flows[0] is moving[0].flows[1]  # an end of the shot gets what there is twice
-    assert not np.array_equal(*moving[2].flows)
+    motions = list(select_key_frames(video(panning(3, 6)), DISFlow(), max_step=1, both=True))
+    assert [frame_motion.starts_shot for frame_motion in motions] == [True] + [False] * 5
+    for frame_motion in motions:
+        assert frame_motion.steps == (1, 1)
+        for flow in frame_motion.flows:
+            assert abs(float(np.median(flow[..., 0])) - float(np.median(motions[2].flows[0][..., 0]))) < 0.1
+    assert motions[0].flows[0] is motions[0].flows[1]  # the first frame of a shot gets its one flow twice
+    assert not np.array_equal(*motions[2].flows)
 
 
 def test_slow_motion_lengthens_the_step_and_fast_motion_shortens_it() -> None:
-    slow = Recorder(motion=0.001)
+    slow = RecordingEstimator(motion=0.001)
     list(frames_with_flow(video(panning(1, 12)), slow, max_step=4))
     assert slow.pairs[:4] == [(0, 1), (1, 3), (2, 6), (3, 7)]
     assert slow.pairs[-1] == (11, 7)
-    fast = Recorder(motion=5)
+    fast = RecordingEstimator(motion=5)
     list(frames_with_flow(video(panning(1, 12)), fast, max_step=4))
     assert {abs(a - b) for a, b in fast.pairs} == {1}
 
 
-def test_the_step_stays_short_enough_for_the_memory() -> None:
-    still = Recorder(motion=0)
-    list(frames_with_flow(video(panning(0, 40)), still, max_step=1000))
-    assert max(abs(a - b) for a, b in still.pairs) == 16
+def test_temporal_step_is_at_most_16() -> None:
+    estimator = RecordingEstimator(motion=0)
+    list(frames_with_flow(video(panning(0, 40)), estimator, max_step=1000))
+    assert max(abs(a - b) for a, b in estimator.pairs) == 16
 
 
 def test_flow_never_crosses_a_cut() -> None:
     red, blue = texture(1), texture(2)
     red[..., 1:] //= 4
     blue[..., :2] //= 4
-    estimator = Recorder(motion=0.001)
+    estimator = RecordingEstimator(motion=0.001)
     frames = video([red] * 4 + [blue] * 3 + [red])
     results = list(frames_with_flow(frames, estimator, max_step=4))
     assert len(results) == 8
@@ -161,23 +161,24 @@ def test_flow_never_crosses_a_cut() -> None:
     assert (results[-1][1] == 0).all()  # a shot of one frame has no motion
 
 
-def keys(motion: float, count: int, key_interval: int = 4) -> list[int]:
-    """Which frames are key frames where everything moves by `motion`, a share of the diagonal, a frame."""
-    estimator = Recorder(motion * float(np.hypot(8, 8)))
-    moving = list(select_key_frames(video(panning(1, count)), estimator, key_interval=key_interval))
-    assert [m.frame.index for m in moving] == list(range(count))
-    assert all(bool(m.flows) == bool(m.steps) for m in moving)
-    assert len({source for source, _ in estimator.pairs}) == sum(bool(m.flows) for m in moving)  # no flow is wasted
-    return [m.frame.index for m in moving if m.flows]
+def key_frame_indices(motion: float, count: int, key_interval: int = 4) -> list[int]:
+    """Return the key frames of a video that moves by `motion`, a fraction of the diagonal, per frame."""
+    estimator = RecordingEstimator(motion * float(np.hypot(8, 8)))
+    motions = list(select_key_frames(video(panning(1, count)), estimator, key_interval=key_interval))
+    assert [frame_motion.frame.index for frame_motion in motions] == list(range(count))
+    assert all(bool(frame_motion.flows) == bool(frame_motion.steps) for frame_motion in motions)
+    # No flow is wasted.
+    assert len({source for source, _ in estimator.pairs}) == sum(bool(frame_motion.flows) for frame_motion in motions)
+    return [frame_motion.frame.index for frame_motion in motions if frame_motion.flows]
 
 
 @pytest.mark.parametrize(
-    ("motion", "apart"), [(0.0, 4), (0.019, 4), (0.02, 3), (0.027, 2), (0.038, 2), (0.04, 1), (0.5, 1)]
+    ("motion", "distance"), [(0.0, 4), (0.019, 4), (0.02, 3), (0.027, 2), (0.038, 2), (0.04, 1), (0.5, 1)]
 )
-def test_key_frames_are_as_far_apart_as_the_motion_allows(motion: float, apart: int) -> None:
-    assert keys(motion, 25) == list(range(0, 25, apart))
-    assert keys(motion, 25, key_interval=1) == list(range(25))
-    assert keys(motion, 25, key_interval=2) == list(range(0, 25, min(apart, 2)))
+def test_key_frames_are_as_far_apart_as_the_motion_allows(motion: float, distance: int) -> None:
+    assert key_frame_indices(motion, 25) == list(range(0, 25, distance))
+    assert key_frame_indices(motion, 25, key_interval=1) == list(range(25))
+    assert key_frame_indices(motion, 25, key_interval=2) == list(range(0, 25, min(distance, 2)))
 
 
 @settings(max_examples=50, deadline=None)
@@ -190,34 +191,38 @@ def test_shots_begin_and_end_with_key_frames(motion: list[float], interval: int)
 
     image = texture()
     frames = video([image] * len(motion) + [255 - image // 2] * 2)
-    found = [m for m in select_key_frames(frames, estimator, key_interval=interval) if m.flows]
-    indices = [m.frame.index for m in found]
+    key_frames = [
+        frame_motion
+        for frame_motion in select_key_frames(frames, estimator, key_interval=interval)
+        if frame_motion.flows
+    ]
+    indices = [frame_motion.frame.index for frame_motion in key_frames]
     assert {0, len(motion) - 1, len(motion), len(motion) + 1} <= set(indices)
     assert set(range(0, len(motion), ANCHOR_INTERVAL)) <= set(indices)
     assert max(np.diff(indices)) <= interval
-    assert [m.frame.index for m in found if m.starts_shot] == [0, len(motion)]
+    assert [frame_motion.frame.index for frame_motion in key_frames if frame_motion.starts_shot] == [0, len(motion)]
 
 
-def test_a_pan_is_no_cut() -> None:
-    estimator = Recorder()
+def test_pan_is_not_detected_as_a_cut() -> None:
+    estimator = RecordingEstimator()
     list(frames_with_flow(video(panning(8, 10)), estimator, max_step=1))
     assert len(estimator.pairs) == 10
 
 
 def test_the_stream_holds_few_frames() -> None:
-    alive = 0
+    read_count = 0
 
     def frames() -> object:
-        nonlocal alive
+        nonlocal read_count
         for frame in video([texture()] * 50):
-            alive += 1
+            read_count += 1
             yield frame
 
-    for seen, _ in enumerate(frames_with_flow(frames(), Recorder(), max_step=4), 1):  # type: ignore[arg-type]
-        assert alive <= seen + 6
-    alive = 0
-    for seen, _ in enumerate(select_key_frames(frames(), Recorder(0), key_interval=9), 1):  # type: ignore[arg-type]
-        assert alive <= seen + 11
+    for yielded_count, _ in enumerate(frames_with_flow(frames(), RecordingEstimator(), max_step=4), 1):  # type: ignore[arg-type]
+        assert read_count <= yielded_count + 6
+    read_count = 0
+    for yielded_count, _ in enumerate(select_key_frames(frames(), RecordingEstimator(0), key_interval=9), 1):  # type: ignore[arg-type]
+        assert read_count <= yielded_count + 11
 
 
 def test_flo_files_round_trip_and_serve_as_an_estimator(tmp_path: Path) -> None:
@@ -243,10 +248,10 @@ def test_flow_files_never_stand_in_for_a_longer_step(tmp_path: Path, stride: int
 def test_a_missing_or_foreign_flo_file_is_named(tmp_path: Path) -> None:
     (tmp_path / "bad.flo").write_bytes(b"not a flow")
     write_flo(tmp_path / "cut.flo", np.zeros((5, 7, 2), np.float32))
-    whole = (tmp_path / "cut.flo").read_bytes()
-    (tmp_path / "cut.flo").write_bytes(whole[:-1])
+    valid_bytes = (tmp_path / "cut.flo").read_bytes()
+    (tmp_path / "cut.flo").write_bytes(valid_bytes[:-1])
     for name, sides in {"negative": (-7, 5), "twice": (-7, -5), "huge": (2**31 - 1, 2**31 - 1), "none": (0, 5)}.items():
-        (tmp_path / f"{name}.flo").write_bytes(whole[:4] + struct.pack("<ii", *sides) + whole[12:])
+        (tmp_path / f"{name}.flo").write_bytes(valid_bytes[:4] + struct.pack("<ii", *sides) + valid_bytes[12:])
     for name in ("bad.flo", "missing.flo", "cut.flo", "negative.flo", "twice.flo", "huge.flo", "none.flo"):
         with pytest.raises(InputError, match=name):
             read_flo(tmp_path / name)
@@ -265,13 +270,13 @@ def test_a_missing_or_foreign_flo_file_is_named(tmp_path: Path) -> None:
         b"PIEH" + struct.pack("<ii", 2**31 - 1, 2**31 - 1),
     ],
 )
-def test_a_flow_file_that_is_none_is_refused(tmp_path: Path, content: bytes) -> None:
+def test_invalid_flo_file_is_refused(tmp_path: Path, content: bytes) -> None:
     (tmp_path / "0.flo").write_bytes(content)
     with pytest.raises(InputError, match=r"0\.flo: not a readable \.flo file"):
         read_flo(tmp_path / "0.flo")
 
 
-def test_an_image_may_be_wider_than_opencv_warps() -> None:
+def test_warping_works_beyond_the_width_limit_of_opencv() -> None:
     image = np.random.default_rng(0).integers(0, 255, (3, 40_000), np.uint8)
     flow = np.zeros((3, 40_000, 2), np.float32)
     flow[..., 0] = 2

@@ -31,7 +31,7 @@ def test_a_thin_limb_moves_with_its_object_and_not_with_the_camera():
     assert np.array_equal(compute_motion_cues(neighbors, rough, window), cues[window])
 
 
-def test_a_motion_without_pixels_is_unknown():
+def test_background_motion_is_unknown_if_the_mask_fills_the_frame():
     cues = compute_motion_cues([KeyFrameMatcher(320).link(draw(0), draw(1))], np.ones((192, 340), np.float32))
     assert not cues[..., :2].any()
     assert cues[..., 2:].all()

@@ -18,7 +18,7 @@ from isomer.synthetic.scene import Scene
 
 Image = NDArray[np.uint8]
 Run = Callable[[Image, Image, int, int], Flow]
-"""From source, target, size and iterations."""
+"""Computes the flow from source, target, size and iterations."""
 
 PAIRS = {"goat": 192, "bmx": 300}
 """The reference's pairs, and the size at which `RAFTFlow` leaves them as they are."""
@@ -50,9 +50,9 @@ def in_onnxruntime(source: Image, target: Image, size: int, iterations: int) -> 
 @pytest.mark.parametrize("run", [in_openvino, in_onnxruntime, in_pytorch])
 def test_flow_is_that_of_the_authors_code(shared: Path, run: Run, pair: str, iterations: int) -> None:
     expected = np.load(shared / "reference" / "expected_raft_small.npz")
-    found = run(expected[f"{pair}_source"], expected[f"{pair}_target"], PAIRS[pair], iterations)
-    assert found.dtype == np.float32
-    np.testing.assert_allclose(found, expected[f"{pair}_flow_{iterations}"], atol=1e-3)
+    actual = run(expected[f"{pair}_source"], expected[f"{pair}_target"], PAIRS[pair], iterations)
+    assert actual.dtype == np.float32
+    np.testing.assert_allclose(actual, expected[f"{pair}_flow_{iterations}"], atol=1e-3)
 
 
 def test_the_shipped_weights_are_the_published_ones(shared: Path) -> None:
@@ -69,15 +69,15 @@ def test_the_shipped_weights_are_the_published_ones(shared: Path) -> None:
 @pytest.mark.parametrize("iterations", [1, 4, 12])
 @pytest.mark.parametrize("run", [in_openvino, in_onnxruntime])
 def test_runtimes_compute_what_pytorch_does_at_any_size(scene: Scene, run: Run, iterations: int) -> None:
-    """Of 64, 104 and 128 pixels levels have 1, 2 and 3 cells a side, and some an odd number."""
+    """With 64, 104 and 128 pixels, pyramid levels have 1, 2 and 3 cells per side, and some an odd number."""
     source, target = scene.render(0)[0], scene.render(3)[0]
     for height, width in ((64, 64), (104, 256), (128, 72)):
         size = round((height * width) ** 0.5)
         pair = [np.ascontiguousarray(image[:height, :width]) for image in (source, target)]
         expected = in_pytorch(*pair, size, iterations)
-        found = run(*pair, size, iterations)
-        assert found.shape == (height, width, 2)
-        np.testing.assert_allclose(found, expected, atol=1e-3)
+        actual = run(*pair, size, iterations)
+        assert actual.shape == (height, width, 2)
+        np.testing.assert_allclose(actual, expected, atol=1e-3)
 
 
 def naive_window(level: NDArray[np.float64], x: float, y: float) -> Iterator[float]:
@@ -108,8 +108,8 @@ def test_correlations_are_looked_up_as_they_are_defined() -> None:
     flow = rng.normal(scale=4, size=(2, 2, height, width))
     flow[:, :, 0] = np.array([40, -40])[:, None]  # far outside
     flow[1, :, 1] = np.round(flow[1, :, 1])  # on cells
-    found = raft._look_up(raft._correlate(torch.from_numpy(source), torch.from_numpy(target)), torch.from_numpy(flow))
-    assert found.shape == (2, 196, height, width)
+    actual = raft._look_up(raft._correlate(torch.from_numpy(source), torch.from_numpy(target)), torch.from_numpy(flow))
+    assert actual.shape == (2, 196, height, width)
     for batch, row, column in [(0, 0, 0), (0, 4, 6), (0, 8, 12), (0, 5, 1), (1, 0, 3), (1, 1, 0), (1, 7, 12)]:
         level = np.einsum("c,chw->hw", source[batch, :, row, column], target[batch]) / np.sqrt(128)
         x, y = column + flow[batch, 0, row, column], row + flow[batch, 1, row, column]
@@ -118,10 +118,10 @@ def test_correlations_are_looked_up_as_they_are_defined() -> None:
             expected += naive_window(level, x / 2**i, y / 2**i)
             rows, columns = level.shape[0] // 2, level.shape[1] // 2
             level = level[: 2 * rows, : 2 * columns].reshape(rows, 2, columns, 2).mean((1, 3)) if rows else level
-        np.testing.assert_allclose(found[batch, :, row, column].numpy(), expected, atol=1e-9)
+        np.testing.assert_allclose(actual[batch, :, row, column].numpy(), expected, atol=1e-9)
 
 
-def shifted(shift: tuple[int, int], size: tuple[int, int]) -> tuple[Frame, Frame]:
+def shifted_frames(shift: tuple[int, int], size: tuple[int, int]) -> tuple[Frame, Frame]:
     """Two frames of a texture that moves by whole pixels."""
     noise = np.random.default_rng(0).uniform(0, 255, (size[1] + 32, size[0] + 32, 3)).astype(np.float32)
     wide = cv2.normalize(cv2.GaussianBlur(noise, (0, 0), 3), None, 0, 255, cv2.NORM_MINMAX).astype(np.uint8)
@@ -133,7 +133,7 @@ def shifted(shift: tuple[int, int], size: tuple[int, int]) -> tuple[Frame, Frame
 
 @pytest.mark.parametrize("name", ["dis", "raft"])
 def test_estimators_by_name_find_a_shift_in_pixels_of_their_own_grid(name: str) -> None:
-    flow = create_flow(name)(*shifted((8, -4), (640, 480)))
+    flow = create_flow(name)(*shifted_frames((8, -4), (640, 480)))
     scale = flow.shape[1] / 640
     inside = flow[16:-16, 16:-16].reshape(-1, 2)
     np.testing.assert_allclose(np.median(inside, axis=0), (8 * scale, -4 * scale), atol=0.2)
@@ -145,7 +145,7 @@ def test_arguments_out_of_range_are_refused(iterations: int, size: int) -> None:
         RAFTFlow(iterations, size)
 
 
-def test_an_unknown_estimator_is_refused_with_those_there_are() -> None:
+def test_error_for_an_unknown_estimator_lists_the_known_ones() -> None:
     assert isinstance(create_flow("dis"), DISFlow)
     with pytest.raises(InputError, match="flow=farneback: must be dis or raft"):
         create_flow("farneback")
@@ -165,12 +165,12 @@ def test_a_result_is_not_overwritten_by_the_next(scene: Scene) -> None:
     raft = RAFTFlow(iterations=1)
     images = [scene.render(index)[0] for index in range(3)]
     first = raft.estimate(images[0], images[1])
-    kept = first.copy()
+    first_copy = first.copy()
     raft.estimate(images[0], images[2])
-    np.testing.assert_array_equal(first, kept)
+    np.testing.assert_array_equal(first, first_copy)
 
 
-def test_it_runs_without_pytorch() -> None:
+def test_raft_runs_without_pytorch() -> None:
     code = (
         "import sys, numpy as np; from isomer.flow import RAFTFlow; image = np.zeros((64, 64, 3), np.uint8);"
         "RAFTFlow(1, 64).between(image, image); sys.exit('torch' in sys.modules)"
@@ -178,17 +178,17 @@ def test_it_runs_without_pytorch() -> None:
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
-def test_without_openvino_it_runs_in_onnx_runtime_and_without_both_says_what_to_install(
+def test_raft_falls_back_to_onnx_runtime_and_names_the_package_if_both_are_missing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     pytest.importorskip("onnxruntime")
     missing = {"openvino"}
 
-    def there(name: str) -> object:
+    def find_installed_spec(name: str) -> object:
         return None if name in missing else find_spec(name)
 
-    monkeypatch.setattr("isomer.runtime.bundled.find_spec", there)
-    monkeypatch.setattr("isomer.errors.find_spec", there)
+    monkeypatch.setattr("isomer.runtime.bundled.find_spec", find_installed_spec)
+    monkeypatch.setattr("isomer.errors.find_spec", find_installed_spec)
     blank = np.zeros((64, 64, 3), np.uint8)
     assert RAFTFlow(1, 64).estimate(blank, blank).shape == (64, 64, 2)
     missing.add("onnxruntime")

@@ -37,8 +37,8 @@ def correct(*corrections):
     return apply_corrections(lambda _: frames, [255 * ids for ids in labels], objects, corrections, 0.5)
 
 
-def iou(one, other):
-    return (one & other).sum() / (one | other).sum()
+def iou(first, second):
+    return (first & second).sum() / (first | second).sum()
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_later_corrections_see_the_added_object():
     assert [obj.id for obj in objects.objects] == [1, 2]
 
 
-def test_a_small_region_beside_an_object_is_its_part():
+def test_small_region_beside_an_object_is_not_a_new_object():
     before = np.zeros((72, 128), np.uint8)
     before[10:50, 10:40] = 1
     after = before.copy()
@@ -91,13 +91,13 @@ def test_corrections_of_earlier_projects_and_jobs_keep_their_effect():
 
 @pytest.mark.parametrize("object_id", [None, 3])
 def test_an_object_that_is_removed_and_added_again_stays_in_the_other_frames(object_id):
-    nothing = Correction(5, mask=dict(encode_rle(np.zeros_like(TRUTH[5]))))
-    maps, objects = correct(nothing, Correction(5, add=((250 / 320, 60 / 180),), object_id=object_id))
+    erase_all = Correction(5, mask=dict(encode_rle(np.zeros_like(TRUTH[5]))))
+    maps, objects = correct(erase_all, Correction(5, add=((250 / 320, 60 / 180),), object_id=object_id))
     assert objects.labels[5][60, 250] == (object_id or 1)
     assert min(iou(maps[index] > 127, TRUTH[index] == 1) for index in (0, 20, 39)) > 0.8
 
 
 @pytest.mark.parametrize(("x", "stays"), [(176, True), (152, False)])
-def test_a_click_on_the_edge_of_an_added_object_trims_it_and_one_in_its_middle_takes_it_back(x, stays):
+def test_click_on_the_edge_trims_an_added_object_and_click_in_the_middle_removes_it(x, stays):
     maps, _ = correct(POINT, Correction(5, remove=((x / 320, 125 / 180),)))
     assert (maps[5][125, 140] > 127, maps[5][125, x] > 127) == (stays, False)

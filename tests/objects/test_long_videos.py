@@ -24,9 +24,9 @@ def track_shots(shots):
 
 
 def test_objects_keep_their_ids_through_a_thousand_shots():
-    one, twins = np.zeros((2, 24, 64), np.float32)
-    one[4:14, 4:14] = twins[4:12, 4:12] = twins[4:12, 54:61] = 1
-    labels = track_shots([*((color, one) for color in COLORS * 250), (COLORS[0], twins)])
+    single, twins = np.zeros((2, 24, 64), np.float32)
+    single[4:14, 4:14] = twins[4:12, 4:12] = twins[4:12, 54:61] = 1
+    labels = track_shots([*((color, single) for color in COLORS * 250), (COLORS[0], twins)])
     assert labels[:-1, 8, 8].tolist() == [1, 2, 3, 4] * 250
     assert labels[-1, 8, [8, 57]].tolist() == [1, 5]
 

@@ -27,13 +27,15 @@ def test_shots_do_not_depend_on_earlier_corrections(monkeypatch):
         shots = reader.read(TIMES, corrected)
         assert [[frame.position for frame in shot if frame.read_input] for shot in shots] == keys
         fresh = ShotReader(lambda _: FRAMES)
-        for shot, same in zip(shots, fresh.read(TIMES, corrected), strict=True):
-            np.testing.assert_equal(reader.add_features(shot, corrected).keys, fresh.add_features(same, corrected).keys)
+        for shot, fresh_shot in zip(shots, fresh.read(TIMES, corrected), strict=True):
+            np.testing.assert_equal(
+                reader.add_features(shot, corrected).keys, fresh.add_features(fresh_shot, corrected).keys
+            )
 
 
 def test_a_further_correction_reads_only_its_frame():
-    asked = []
-    reader = ShotReader(lambda positions: asked.append(positions) or FRAMES)
+    requests = []
+    reader = ShotReader(lambda positions: requests.append(positions) or FRAMES)
     for corrected in {3}, {3, 8}, {3}:
         reader.read(TIMES, corrected)
-    assert asked == [list(range(40)), [8]]
+    assert requests == [list(range(40)), [8]]

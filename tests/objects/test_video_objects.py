@@ -1,4 +1,4 @@
-"""Objects of a whole video: who is who over time, and which are left. The scenes are drawn, so that both are known."""
+"""Object IDs over a whole video and the selection of objects, on drawn scenes with known labels."""
 
 from __future__ import annotations
 
@@ -24,46 +24,46 @@ from isomer.segment import segment_video
 
 
 def assigned_ids(boxes: Sequence[MovingBox], count: int, posts: Sequence[int] = ()) -> dict[int, set[int]]:
-    """The numbers that each true object gets on more than a twentieth of its pixels."""
+    """Return for each true object the IDs that cover more than 5 % of its pixels."""
     scene = list(render_boxes(boxes, count, posts))
     counts = np.zeros((len(boxes) + 1, 256))
     for result, (_, truth) in zip(track_objects([result for result, _ in scene]), scene, strict=True):
         np.add.at(counts, (truth, result.labels), 1)
-    often = counts > 0.05 * counts.sum(axis=1, keepdims=True)
-    return {number: set(np.flatnonzero(often[number]).tolist()) for number in range(1, len(boxes) + 1)}
+    is_frequent = counts > 0.05 * counts.sum(axis=1, keepdims=True)
+    return {object_id: set(np.flatnonzero(is_frequent[object_id]).tolist()) for object_id in range(1, len(boxes) + 1)}
 
 
-def still(x: int, y: int) -> Position:
+def fixed_at(x: int, y: int) -> Position:
     return lambda t: (x, y)
 
 
-def away(t: int) -> tuple[int, int] | None:
-    """It crosses the frame, is gone for two seconds, and comes in again elsewhere."""
+def leave_and_return(t: int) -> tuple[int, int] | None:
+    """Return the position of a box that moves right, is gone for two seconds, and returns elsewhere."""
     return (20 + 8 * t, 40) if t < 20 else None if t < 68 else (320 - 8 * (t - 67), 110)
 
 
-def test_who_comes_back_after_long_is_the_same() -> None:
-    assert assigned_ids([MovingBox(RED, (60, 50), away)], 90) == {1: {1}}
+def test_object_that_returns_after_a_long_gap_keeps_its_id() -> None:
+    assert assigned_ids([MovingBox(RED, (60, 50), leave_and_return)], 90) == {1: {1}}
 
 
-def test_another_who_comes_later_is_not() -> None:
-    first = MovingBox(RED, (60, 50), lambda t: away(t) if t < 20 else None)
-    second = MovingBox(BLUE, (60, 50), lambda t: away(t) if t > 20 else None)
+def test_different_object_that_comes_later_gets_a_new_id() -> None:
+    first = MovingBox(RED, (60, 50), lambda t: leave_and_return(t) if t < 20 else None)
+    second = MovingBox(BLUE, (60, 50), lambda t: leave_and_return(t) if t > 20 else None)
     assert assigned_ids([first, second], 90) == {1: {1}, 2: {2}}
 
 
-def test_two_at_once_are_two_however_alike() -> None:
-    boxes = [MovingBox(RED, (50, 50), still(20, 20)), MovingBox(RED, (40, 40), still(240, 120))]
+def test_similar_objects_visible_together_get_different_ids() -> None:
+    boxes = [MovingBox(RED, (50, 50), fixed_at(20, 20)), MovingBox(RED, (40, 40), fixed_at(240, 120))]
     assert assigned_ids(boxes, 20) == {1: {1}, 2: {2}}
 
 
-def test_who_stays_behind_posts_is_one() -> None:
-    """In pieces from the first frame on, for longer than the tracker bears."""
+def test_object_split_by_posts_has_one_id() -> None:
+    """Posts split the object from the first frame on, for longer than the tracker's patience."""
     box = MovingBox(RED, (130, 90), lambda t: (60 + t, 60))
     assert assigned_ids([box], 40, posts=[90, 160]) == {1: {1}}
 
 
-def test_who_cross_are_who_they_were() -> None:
+def test_crossing_objects_keep_their_ids() -> None:
     boxes = [
         MovingBox(RED, (60, 100), lambda t: (250 - 6 * t, 40)),
         MovingBox(BLUE, (50, 60), lambda t: (10 + 6 * t, 70)),
@@ -73,11 +73,11 @@ def test_who_cross_are_who_they_were() -> None:
     assert first != second
 
 
-def partitions(things: list[int]) -> Iterator[list[list[int]]]:
-    if not things:
+def partitions(items: list[int]) -> Iterator[list[list[int]]]:
+    if not items:
         yield []
         return
-    first, *rest = things
+    first, *rest = items
     for groups in partitions(rest):
         yield [[first], *groups]
         for index, group in enumerate(groups):
@@ -85,40 +85,42 @@ def partitions(things: list[int]) -> Iterator[list[list[int]]]:
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_what_belongs_together_is_joined_as_trying_all_ways_shows(seed: int) -> None:
+def test_greedy_merge_matches_an_exhaustive_search(seed: int) -> None:
     rng = np.random.default_rng(seed)
     group = rng.integers(0, 3, 7)
     evidence = np.where(group[:, None] == group, 2.0, -2.0) + rng.normal(0, 0.8, (7, 7))
     evidence += evidence.T
 
-    def within(groups: list[list[int]]) -> float:
-        return sum(float(evidence[pair]) for one in groups for pair in combinations(sorted(one), 2))
+    def total_evidence(groups: list[list[int]]) -> float:
+        return sum(float(evidence[pair]) for members in groups for pair in combinations(sorted(members), 2))
 
-    def between(one: list[int], other: list[int]) -> float:
-        return float(evidence[np.ix_(one, other)].sum())
+    def pair_evidence(members: list[int], other_members: list[int]) -> float:
+        return float(evidence[np.ix_(members, other_members)].sum())
 
-    best = max(partitions(list(range(7))), key=within)
-    found = merge_greedily([[index] for index in range(7)], between, lambda one, other: one + other)
-    assert sorted(map(sorted, found)) == sorted(sorted(one) for one in best)
-
-
-def test_evidence_of_the_whole_counts() -> None:
-    """Each of three speaks for its neighbour, and the first two together against the third."""
-    said = {("a", "b"): 3.0, ("b", "c"): 2.0, ("a", "c"): -1.0, ("ab", "c"): -5.0}
-    found = merge_greedily(
-        ["a", "b", "c"], lambda one, other: said[min(one, other), max(one, other)], lambda a, b: a + b
+    best = max(partitions(list(range(7))), key=total_evidence)
+    merged_groups = merge_greedily(
+        [[index] for index in range(7)], pair_evidence, lambda members, other_members: members + other_members
     )
-    assert found == ["ab", "c"]
+    assert sorted(map(sorted, merged_groups)) == sorted(sorted(members) for members in best)
 
 
-def test_nothing_to_join() -> None:
-    nothing: list[str] = []
-    for things in (nothing, ["a"]):
-        assert merge_greedily(things, lambda one, other: 1.0, lambda one, other: one + other) == things
+def test_merge_uses_the_evidence_of_the_merged_group() -> None:
+    """The evidence favors merging a with b and b with c, but not the merged ab with c."""
+    evidence = {("a", "b"): 3.0, ("b", "c"): 2.0, ("a", "c"): -1.0, ("ab", "c"): -5.0}
+    groups = merge_greedily(
+        ["a", "b", "c"], lambda first, second: evidence[min(first, second), max(first, second)], lambda a, b: a + b
+    )
+    assert groups == ["ab", "c"]
 
 
-def test_a_post_that_passes_before_one_leaves_it_one() -> None:
-    """The pieces on both sides grow and shrink, so their middles move past each other's."""
+def test_merge_leaves_zero_or_one_item_unchanged() -> None:
+    no_items: list[str] = []
+    for items in (no_items, ["a"]):
+        assert merge_greedily(items, lambda first, second: 1.0, lambda first, second: first + second) == items
+
+
+def test_object_moving_behind_a_post_has_one_id() -> None:
+    """The regions on both sides of the post grow and shrink, so their centers pass each other."""
     box = MovingBox(RED, (130, 60), lambda t: (190 - 5 * t, 60))
     assert assigned_ids([box], 40, posts=[150]) == {1: {1}}
 
@@ -129,9 +131,9 @@ def objects() -> Iterator[VideoObjects]:
         yield tracker.track(add_backward_flow(frame for frame, _ in render_boxes(BOXES, 20)))
 
 
-def test_what_is_known_of_objects(objects: VideoObjects) -> None:
+def test_tracked_objects_have_ids_times_and_sizes(objects: VideoObjects) -> None:
     first, second, third = objects.objects
-    assert [one.id for one in objects.objects] == [1, 2, 3]
+    assert [obj.id for obj in objects.objects] == [1, 2, 3]
     assert (first.frames, first.spans, first.start) == (20, ((0, 19),), 0)
     assert (third.frames, third.spans) == (10, ((10, 19),))
     assert third.start == pytest.approx(10 / 24)
@@ -140,27 +142,29 @@ def test_what_is_known_of_objects(objects: VideoObjects) -> None:
     assert second.box[2:] == pytest.approx((40 / WIDTH, 40 / HEIGHT), rel=0.1)
 
 
-def test_objects_of_known_numbers(objects: VideoObjects) -> None:
-    """What the numbers of each frame say is what following said."""
-    for one, other in zip(objects_in(objects.labels, objects.frame_times), objects.objects, strict=True):
-        assert replace(one, area=0, best_frame=0, box=other.box) == replace(other, area=0, best_frame=0)
-        assert one.area == pytest.approx(other.area)
+def test_objects_computed_from_label_maps_match_the_tracked_ones(objects: VideoObjects) -> None:
+    """`objects_in` finds the same objects in the label maps as the tracker did."""
+    for obj, expected in zip(objects_in(objects.labels, objects.frame_times), objects.objects, strict=True):
+        assert replace(obj, area=0, best_frame=0, box=expected.box) == replace(expected, area=0, best_frame=0)
+        assert obj.area == pytest.approx(expected.area)
 
 
-def test_an_object_is_seen_anew_as_its_new_numbers_say(objects: VideoObjects) -> None:
-    now = [np.array(labels) for labels in objects.labels]
+def test_updated_object_matches_its_new_labels(objects: VideoObjects) -> None:
+    new_labels = [np.array(labels) for labels in objects.labels]
     for position in (0, 1, 7):
-        now[position][now[position] == 2] = 1
-    found = [update_object(one, objects.frame_times, objects.labels, now, [0, 1, 7, 9]) for one in objects.objects]
-    for one, expected in zip(found, objects_in(now, objects.frame_times), strict=True):
-        assert one is not None
-        assert (one.id, one.frames, one.spans) == (expected.id, expected.frames, expected.spans)
-        assert (one.start, one.end) == (expected.start, expected.end)
-        assert one.area == pytest.approx(expected.area)
-    assert found[1] is not None
-    assert found[1].spans == ((2, 6), (8, 19))
-    nothing = [np.zeros_like(labels) for labels in now]
-    assert update_object(objects.objects[2], objects.frame_times, objects.labels, nothing, range(20)) is None
+        new_labels[position][new_labels[position] == 2] = 1
+    updated_objects = [
+        update_object(obj, objects.frame_times, objects.labels, new_labels, [0, 1, 7, 9]) for obj in objects.objects
+    ]
+    for obj, expected in zip(updated_objects, objects_in(new_labels, objects.frame_times), strict=True):
+        assert obj is not None
+        assert (obj.id, obj.frames, obj.spans) == (expected.id, expected.frames, expected.spans)
+        assert (obj.start, obj.end) == (expected.start, expected.end)
+        assert obj.area == pytest.approx(expected.area)
+    assert updated_objects[1] is not None
+    assert updated_objects[1].spans == ((2, 6), (8, 19))
+    empty_labels = [np.zeros_like(labels) for labels in new_labels]
+    assert update_object(objects.objects[2], objects.frame_times, objects.labels, empty_labels, range(20)) is None
 
 
 @pytest.mark.parametrize(
@@ -179,7 +183,7 @@ def test_an_object_is_seen_anew_as_its_new_numbers_say(objects: VideoObjects) ->
         (["0.86,0.86@19"], [], {3}),
     ],
 )
-def test_objects_are_chosen(
+def test_keep_and_drop_select_the_expected_ids(
     objects: VideoObjects, keep: list[str | int], drop: list[str | int], expected: set[int] | None
 ) -> None:
     assert objects.select(keep, drop) == expected
@@ -193,15 +197,15 @@ def test_objects_are_chosen(
         ("0.5,0.5@9s", "after the last frame, 19, at 0.79 s"),
     ],
 )
-def test_objects_that_are_not_there_are_refused(objects: VideoObjects, text: str, problem: str) -> None:
+def test_selecting_a_missing_object_is_refused(objects: VideoObjects, text: str, problem: str) -> None:
     with pytest.raises(ArgumentError) as caught:
         objects.select([], [text])
     assert str(caught.value) == f"drop={text}: {problem}"
 
 
-def test_of_those_that_are_not_chosen_nothing_is_left() -> None:
+def test_unselected_objects_are_removed() -> None:
     scene = list(render_boxes(BOXES, 20))
-    for result, (before, truth) in zip(track_objects([one for one, _ in scene], keep=["2"]), scene, strict=True):
+    for result, (before, truth) in zip(track_objects([frame for frame, _ in scene], keep=["2"]), scene, strict=True):
         assert result.labels is not None
         assert not result.probability[(truth == 1) | (truth == 3)].any()
         np.testing.assert_array_equal(result.probability[truth == 2], before.probability[truth == 2])
@@ -218,34 +222,36 @@ def clip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return folder
 
 
-def test_every_output_is_of_what_is_chosen(clip: Path, tmp_path: Path) -> None:
-    kinds = ["masks", "palette", "probabilities", "cutouts"]
-    segment_video(clip, tmp_path / "out", formats=kinds, keep=["1", "3"], drop=["largest"], objects=True)
+def test_every_output_contains_only_the_selected_objects(clip: Path, tmp_path: Path) -> None:
+    formats = ["masks", "palette", "probabilities", "cutouts"]
+    segment_video(clip, tmp_path / "out", formats=formats, keep=["1", "3"], drop=["largest"], objects=True)
     truth = [truth for _, truth in render_boxes(BOXES, 20)]
     for position, frame in enumerate(open_frames(clip)):
         mask = read_gray(tmp_path / f"out/clip_masks/{frame.name}.png") > 0
-        known = truth[position] == 3
-        assert (mask & known).sum() >= 0.9 * known.sum()
-        assert not (mask & (truth[position] > 0) & ~known).any()
+        expected = truth[position] == 3
+        assert (mask & expected).sum() >= 0.9 * expected.sum()
+        assert not (mask & (truth[position] > 0) & ~expected).any()
         labels = read_palette(tmp_path / f"out/clip_palette/{frame.name}.png")
         np.testing.assert_array_equal(labels, np.where(mask, 3, 0))
         levels = read_gray(tmp_path / f"out/clip_probabilities/{frame.name}.png")
         np.testing.assert_array_equal(levels >= 128, mask)
 
 
-def test_objects_unchosen_are_the_masks_without_objects(
+def test_tracking_without_a_selection_keeps_the_probability_maps(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """But for a rounding of the maps to 8 bits on the way, and small regions, which are left out without objects."""
+    """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
     monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map")
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map")
     for frame in open_frames(clip):
-        plain, apart = (read_gray(tmp_path / name / f"{frame.name}.png").astype(int) for name in ("plain", "apart"))
-        assert abs(plain - apart).max() <= 1
+        plain_map, tracked_map = (
+            read_gray(tmp_path / name / f"{frame.name}.png").astype(int) for name in ("plain", "apart")
+        )
+        assert abs(plain_map - tracked_map).max() <= 1
 
 
-def test_an_object_that_is_not_there_leaves_nothing_written(clip: Path, tmp_path: Path) -> None:
+def test_selecting_a_missing_object_writes_nothing(clip: Path, tmp_path: Path) -> None:
     before = sorted(path.name for path in tmp_path.iterdir())
     with pytest.raises(ArgumentError, match="keep=9: no such object; use 1 to 3"):
         segment_video(clip, tmp_path / "out", formats=["masks"], keep=["9"])

@@ -12,12 +12,12 @@ from isomer.segment.regions import remove_regions
 CELL = 4
 GRID = (10, 16)
 SHAPE = (GRID[0] * CELL, GRID[1] * CELL)
-STILL = np.zeros((*SHAPE, 2), np.float32)
+ZERO_FLOW = np.zeros((*SHAPE, 2), np.float32)
 
 Box = tuple[int, int, int, int]  # rows, columns: from, to, in cells
 OBJECT: Box = (2, 6, 1, 5)
 PASSER_BY: Box = (1, 9, 7, 15)
-SPECK: Box = (8, 9, 1, 2)
+SMALL_REGION: Box = (8, 9, 1, 2)
 
 
 def crop(values: NDArray[np.float32], box: Box, scale: int = 1) -> NDArray[np.float32]:
@@ -25,7 +25,7 @@ def crop(values: NDArray[np.float32], box: Box, scale: int = 1) -> NDArray[np.fl
     return values[top:bottom, left:right]
 
 
-def clean(frames: list[dict[Box, float]], flow: NDArray[np.float32] | None = STILL) -> list[NDArray[np.float32]]:
+def clean(frames: list[dict[Box, float]], flow: NDArray[np.float32] | None = ZERO_FLOW) -> list[NDArray[np.float32]]:
     """Return the cleaned maps of frames, given the feature of each box: 1 for the object, -1 for the background."""
     random = np.random.default_rng(0)
     model, maps = AppearanceModel(), []
@@ -45,7 +45,7 @@ def is_kept(probability: NDArray[np.float32], box: Box) -> bool:
 
 
 def test_a_passer_by_is_removed() -> None:
-    frames = [{OBJECT: 1.0}] * 20 + [{OBJECT: 1.0, PASSER_BY: -1.0}] * 3 + [{PASSER_BY: -1.0, SPECK: 1.0}] * 3
+    frames = [{OBJECT: 1.0}] * 20 + [{OBJECT: 1.0, PASSER_BY: -1.0}] * 3 + [{PASSER_BY: -1.0, SMALL_REGION: 1.0}] * 3
     frames += [{OBJECT: 1.0}] * 20
     for boxes, probability in zip(frames, clean(frames), strict=True):
         assert is_kept(probability, OBJECT) == (OBJECT in boxes)
@@ -54,17 +54,17 @@ def test_a_passer_by_is_removed() -> None:
 
 
 def test_small_regions_beside_the_object_stay() -> None:
-    frames = [{OBJECT: 1.0, SPECK: -1.0}] * 20
-    assert all(is_kept(probability, SPECK) for probability in clean(frames))
+    frames = [{OBJECT: 1.0, SMALL_REGION: -1.0}] * 20
+    assert all(is_kept(probability, SMALL_REGION) for probability in clean(frames))
 
 
-@pytest.mark.parametrize(("flow", "stays"), [(STILL, True), (None, False)])
+@pytest.mark.parametrize(("flow", "stays"), [(ZERO_FLOW, True), (None, False)])
 def test_an_object_that_changes_for_a_while_stays_if_it_is_tracked(
     flow: NDArray[np.float32] | None, stays: bool
 ) -> None:
     frames = [{OBJECT: 1.0}] * 20 + [{OBJECT: -1.0}] * 3 + [{OBJECT: 1.0}] * 20
-    found = clean(frames, flow)
-    assert [is_kept(probability, OBJECT) for probability in found] == [True] * 20 + [stays] * 3 + [True] * 20
+    probabilities = clean(frames, flow)
+    assert [is_kept(probability, OBJECT) for probability in probabilities] == [True] * 20 + [stays] * 3 + [True] * 20
 
 
 @pytest.mark.parametrize("frames", [[{}] * 4, [{OBJECT: 1.0}], [{OBJECT: 1.0}] * 2, [{(0, 10, 0, 16): 1.0}] * 6])
@@ -80,22 +80,24 @@ def test_the_regression_is_least_squares_on_the_remaining_samples() -> None:
         return np.hstack([random.normal(shift, 2, (count, 5)), np.ones((count, 1))]).astype(np.float32)
 
     sizes = [(MAX_CELLS, MAX_CELLS), (FULL_WEIGHT_CELLS // 3, MAX_CELLS), (0, 40), (FULL_WEIGHT_CELLS, 50)]
-    samples = [Sample(cells(thing, 1.0), cells(rest, 0.0)) for thing, rest in sizes]
-    found = Regression(samples).fit_without(samples[:1])
+    samples = [
+        Sample(cells(object_cells, 1.0), cells(background_cells, 0.0)) for object_cells, background_cells in sizes
+    ]
+    coefficients = Regression(samples).fit_without(samples[:1])
 
-    everything = np.concatenate([np.concatenate(sample) for sample in samples]).astype(float)
-    mean, scale = everything.mean(0), everything.std(0)
+    all_cells = np.concatenate([np.concatenate(sample) for sample in samples]).astype(float)
+    mean, scale = all_cells.mean(0), all_cells.std(0)
     mean[-1], scale[-1] = 0, 1
     rows, targets = [], []
     for kind, target in ((0, 1.0), (1, -1.0)):
-        left = [sample[kind] for sample in samples[1:] if len(sample[kind])]
-        shares = [min(len(frame) / FULL_WEIGHT_CELLS, 1) for frame in left]
-        for frame, share in zip(left, shares, strict=True):
-            root = np.sqrt(share / len(frame) / sum(shares))
+        remaining_cells = [sample[kind] for sample in samples[1:] if len(sample[kind])]
+        weights = [min(len(frame) / FULL_WEIGHT_CELLS, 1) for frame in remaining_cells]
+        for frame, weight in zip(remaining_cells, weights, strict=True):
+            root = np.sqrt(weight / len(frame) / sum(weights))
             rows.append((frame - mean) / scale * root)
             targets.append(np.full(len(frame), target * root))
     rows.append(np.sqrt(2 * RIDGE) * np.eye(6)[:5])
     targets.append(np.zeros(5))
     expected = np.linalg.lstsq(np.concatenate(rows), np.concatenate(targets), rcond=None)[0]
-    thing = samples[3].object
-    np.testing.assert_allclose(thing @ found, (thing - mean) / scale @ expected, atol=1e-4)
+    object_cells = samples[3].object
+    np.testing.assert_allclose(object_cells @ coefficients, (object_cells - mean) / scale @ expected, atol=1e-4)

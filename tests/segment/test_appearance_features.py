@@ -12,21 +12,23 @@ def test_runtimes_agree() -> None:
     pytest.importorskip("openvino")
     pytest.importorskip("onnxruntime")
     image, flow_image = np.random.default_rng(0).integers(0, 256, (2, 64, 96, 3), np.uint8)
-    one, other = (load_appearance_network(runtime)(image, flow_image) for runtime in ("openvino", "onnx"))
-    assert one.features.shape == (22, 33, 384)
-    assert one.logits.shape == (44, 66)
-    for first, second in zip(one, other, strict=True):
+    openvino_result, onnx_result = (
+        load_appearance_network(runtime)(image, flow_image) for runtime in ("openvino", "onnx")
+    )
+    assert openvino_result.features.shape == (22, 33, 384)
+    assert openvino_result.logits.shape == (44, 66)
+    for first, second in zip(openvino_result, onnx_result, strict=True):
         np.testing.assert_allclose(first, second, atol=0.05 * np.abs(second).max())
 
 
-def test_without_a_runtime_it_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("isomer.runtime.bundled.find_spec", lambda name: None)
     monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
     with pytest.raises(MissingPackageError, match=r"two passes: needs openvino; .*pip install"):
         load_appearance_network()
 
 
-def test_results_follow_a_moving_frame() -> None:
+def test_appearance_is_warped_along_the_flow() -> None:
     rows, columns = np.mgrid[:10, :16].astype(np.float32)
     appearance = Appearance(np.repeat(np.repeat(columns, 2, 0), 2, 1), np.stack([rows, columns], -1))
     flow = np.full((40, 64, 2), (8, -4), np.float32)  # 2 patches to the right and 1 up
@@ -35,7 +37,7 @@ def test_results_follow_a_moving_frame() -> None:
     np.testing.assert_allclose(moved.logits[:, :-4], appearance.logits[:, 4:] / 2)
 
 
-def test_logits_decide_where_a_map_does_not() -> None:
+def test_logits_change_only_uncertain_pixels() -> None:
     probability = np.array([[0.5, 0.5, 0.98, 0.02]], np.float32)
     corrected = add_logits(probability, np.array([[4, -4, -4, 4]], np.float32))
     assert (corrected > 0.5).tolist() == [[True, False, True, False]]

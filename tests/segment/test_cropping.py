@@ -1,4 +1,4 @@
-"""A part of the frame is segmented, and the result is in its place."""
+"""With `crop`, only a window of the frame is segmented, and the result is placed in the full frame."""
 
 from __future__ import annotations
 
@@ -22,20 +22,20 @@ def segmenter(weights: Path, **options: object) -> Segmenter:
 
 
 @pytest.mark.parametrize(("edges", "passes"), [("map", 1), ("refined", 1), ("refined", 2)])
-def test_a_part_has_the_result_that_it_has_as_a_video(
+def test_crop_gives_the_result_of_the_cropped_video(
     images: list[NDArray[np.uint8]], weights: Path, edges: str, passes: int
 ) -> None:
-    parts = [image[WINDOW] for image in images]
-    expected = list(segmenter(weights, edges=edges, passes=passes)(parts))
-    found = list(segmenter(weights, edges=edges, passes=passes, crop=CROP)(images))
-    for image, part, result in zip(images, expected, found, strict=True):
-        whole = np.zeros(image.shape[:2], np.float32)
-        whole[WINDOW] = part.probability
+    cropped_images = [image[WINDOW] for image in images]
+    expected = list(segmenter(weights, edges=edges, passes=passes)(cropped_images))
+    results = list(segmenter(weights, edges=edges, passes=passes, crop=CROP)(images))
+    for image, cropped_result, result in zip(images, expected, results, strict=True):
+        full_map = np.zeros(image.shape[:2], np.float32)
+        full_map[WINDOW] = cropped_result.probability
         assert np.array_equal(result.image, image)
-        assert np.array_equal(result.probability, whole)
+        assert np.array_equal(result.probability, full_map)
 
 
-def test_mattes_are_those_of_the_part(images: list[NDArray[np.uint8]], weights: Path) -> None:
+def test_matte_is_zero_outside_the_crop(images: list[NDArray[np.uint8]], weights: Path) -> None:
     for result in segmenter(weights, edges="matte", crop=(40, 24, 160, 96))(images[:4]):
         assert result.alpha is not None
         assert result.alpha[WINDOW].any()
@@ -43,7 +43,9 @@ def test_mattes_are_those_of_the_part(images: list[NDArray[np.uint8]], weights: 
         assert not result.alpha.any()
 
 
-def test_objects_and_excerpts_of_a_part(images: list[NDArray[np.uint8]], weights: Path, tmp_path: Path) -> None:
+def test_crop_works_with_tracking_and_a_frame_range(
+    images: list[NDArray[np.uint8]], weights: Path, tmp_path: Path
+) -> None:
     for index, image in enumerate(images):
         write_image(tmp_path / "shots" / f"{index}.png", image)
     options = {"model": weights, "size": 96, "backend": "torch", "device": "cpu", "crop": CROP, "start": 2, "end": 6}
@@ -55,18 +57,18 @@ def test_objects_and_excerpts_of_a_part(images: list[NDArray[np.uint8]], weights
     ).outputs  # type: ignore[arg-type]
     assert sorted(path.name for path in masks.iterdir()) == [f"{index}.png" for index in range(2, 7)]
     for path in masks.iterdir():
-        mask, kept = read_gray(path) > 0, read_gray(tracked / path.name) > 0
+        mask, tracked_mask = read_gray(path) > 0, read_gray(tracked / path.name) > 0
         assert mask[WINDOW].any()
         assert mask.sum() == mask[WINDOW].sum()
-        assert np.mean(mask != kept) < 0.01  # stored maps have 8 bits
+        assert np.mean(mask != tracked_mask) < 0.01  # stored maps have 8 bits
 
 
 @pytest.mark.parametrize("crop", ["1,2,3", "a,b,c,d", "-1,0,64,64", "0,0,15,64"])
-def test_a_part_is_four_numbers(crop: str, weights: Path) -> None:
+def test_crop_must_be_four_valid_numbers(crop: str, weights: Path) -> None:
     with pytest.raises(ArgumentError, match="must be X,Y,W,H: left, top, width and height"):
         segmenter(weights, crop=crop)
 
 
-def test_a_part_is_inside_the_frame(images: list[NDArray[np.uint8]], weights: Path) -> None:
+def test_crop_must_be_inside_the_frame(images: list[NDArray[np.uint8]], weights: Path) -> None:
     with pytest.raises(ArgumentError, match=r"^crop=200,0,64,64: must be inside the frame, which has 256x128 pixels$"):
         next(segmenter(weights, crop="200,0,64,64")(images))

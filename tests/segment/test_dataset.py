@@ -1,4 +1,4 @@
-"""Maps of a whole dataset: layouts, resuming, and what is refused."""
+"""Saliency maps of a whole dataset: layouts, resuming and errors."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from isomer.segment.dataset import predict_dataset
 
 
 class BrightnessSegmenter:
-    """Takes the red channel for the probability, so that what is written is known, and counts its work."""
+    """Returns the red channel as the probability, so that the output is known, and counts the frames."""
 
     def __init__(self) -> None:
         self.frames = 0
@@ -51,7 +51,7 @@ ANNOTATIONS = {
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
-def test_layouts_are_recognised_beside_their_annotations(tmp_path: Path, layout: str) -> None:
+def test_layouts_are_recognized_beside_their_annotations(tmp_path: Path, layout: str) -> None:
     for name in ("camel", "dog"):
         write_frames(tmp_path / LAYOUTS[layout].format(name))
         annotations = {
@@ -64,18 +64,18 @@ def test_layouts_are_recognised_beside_their_annotations(tmp_path: Path, layout:
     assert find_frame_folders(tmp_path) == {name: tmp_path / LAYOUTS[layout].format(name) for name in ("camel", "dog")}
 
 
-def test_writes_a_gray_map_a_frame_and_resumes(tmp_path: Path) -> None:
+def test_predict_writes_one_gray_map_per_frame_and_resumes(tmp_path: Path) -> None:
     for name in ("camel", "dog"):
         write_frames(tmp_path / "data" / name)
     segmenter, out = BrightnessSegmenter(), tmp_path / "maps"
 
     def predict() -> list[bool]:
-        return [done.skipped for done in predict_dataset(tmp_path / "data", out, segmenter, {"size": 1})]  # type: ignore[arg-type]
+        return [result.skipped for result in predict_dataset(tmp_path / "data", out, segmenter, {"size": 1})]  # type: ignore[arg-type]
 
     assert predict() == [False, False]
-    level = cv2.imread(str(out / "dog" / "00002.png"), cv2.IMREAD_UNCHANGED)
-    assert level.shape == (12, 16)
-    assert (level == 80).all()
+    saliency_map = cv2.imread(str(out / "dog" / "00002.png"), cv2.IMREAD_UNCHANGED)
+    assert saliency_map.shape == (12, 16)
+    assert (saliency_map == 80).all()
 
     (out / "dog" / "00001.png").write_bytes((out / "dog" / "00001.png").read_bytes()[:40])  # half a file
     segmenter.frames = 0
@@ -92,8 +92,8 @@ def test_only_the_named_sequences_are_predicted(tmp_path: Path) -> None:
     segmenter, out = BrightnessSegmenter(), tmp_path / "maps"
 
     def predict(*sequences: str) -> list[tuple[str, bool]]:
-        done = predict_dataset(tmp_path / "data", out, segmenter, {}, sequences)  # type: ignore[arg-type]
-        return [(one.name, one.skipped) for one in done]
+        results = predict_dataset(tmp_path / "data", out, segmenter, {}, sequences)  # type: ignore[arg-type]
+        return [(result.name, result.skipped) for result in results]
 
     assert predict("cow", str(tmp_path / "list.txt")) == [("cow", False), ("dog", False)]
     assert not (out / "camel").exists()

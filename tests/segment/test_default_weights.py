@@ -14,7 +14,7 @@ from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
 
 
-def test_they_find_a_drawn_object_that_moves() -> None:
+def test_default_weights_find_a_drawn_moving_object() -> None:
     frames = SceneSource(draw_scene(np.random.default_rng(0), (428, 240)), 6)
     masks = [mask for _, mask in frames.with_masks()]
     similarity = RegionSimilarity()
@@ -24,6 +24,6 @@ def test_they_find_a_drawn_object_that_moves() -> None:
 
 
 @pytest.mark.parametrize("weights", sorted(BUNDLED_WEIGHTS.glob("*.safetensors")), ids=lambda path: path.stem)
-def test_each_has_a_card_and_is_small(weights: Path) -> None:
+def test_bundled_weights_have_a_model_card_and_are_small(weights: Path) -> None:
     assert weights.with_suffix(".md").read_text().startswith(f"# {weights.stem}\n")
     assert weights.stat().st_size <= 24e6

@@ -21,34 +21,37 @@ def noise(height: int, width: int, seed: int = 0) -> NDArray[np.uint8]:
     return np.random.default_rng(seed).integers(0, 256, (height, width, 3), dtype=np.uint8)
 
 
-def soft(alpha: Plane, cell: int = 8) -> Plane:
-    """What a network makes of a matte: right, but coarse."""
+def coarsen(alpha: Plane, cell: int = 8) -> Plane:
+    """Return a matte as a network would predict it: correct, but coarse."""
     small = cv2.resize(alpha, None, fx=1 / cell, fy=1 / cell, interpolation=cv2.INTER_AREA)
     return np.asarray(cv2.resize(small, alpha.shape[::-1]), np.float32)
 
 
-def test_the_fit_is_that_of_least_squares_in_each_window() -> None:
-    """The oracle: linear regression with a penalty, window by window."""
+def test_guided_filter_fit_equals_least_squares_in_each_window() -> None:
+    """The reference is a ridge regression in each window."""
     image, values = noise(14, 15), np.random.default_rng(1).random((14, 15)).astype(np.float32)
     radius, variance = 2, 1e-3
-    colours = GuidedFilter(image, radius, variance)
+    guided_filter = GuidedFilter(image, radius, variance)
     padded = np.pad(image / 255 - 0.5, ((radius,) * 2, (radius,) * 2, (0, 0)), "reflect")
     padded_values = np.pad(values, radius, "reflect")
     side = 2 * radius + 1
     fits = np.empty((14, 15, 4))
     for y in range(14):
         for x in range(15):
-            seen = padded[y : y + side, x : x + side].reshape(-1, 3)
-            said = padded_values[y : y + side, x : x + side].ravel()
-            covariance = np.cov(seen.T, bias=True) + variance * np.eye(3)
-            slopes = np.linalg.solve(covariance, ((seen - seen.mean(0)) * (said - said.mean())[:, None]).mean(0))
-            fits[y, x] = (*slopes, said.mean() - slopes @ seen.mean(0))
+            window_colors = padded[y : y + side, x : x + side].reshape(-1, 3)
+            window_values = padded_values[y : y + side, x : x + side].ravel()
+            covariance = np.cov(window_colors.T, bias=True) + variance * np.eye(3)
+            slopes = np.linalg.solve(
+                covariance,
+                ((window_colors - window_colors.mean(0)) * (window_values - window_values.mean())[:, None]).mean(0),
+            )
+            fits[y, x] = (*slopes, window_values.mean() - slopes @ window_colors.mean(0))
     expected = cv2.blur(fits, (side, side), borderType=cv2.BORDER_REFLECT_101)
-    np.testing.assert_allclose(np.stack(colours.fit(values), -1), expected, atol=2e-4)
+    np.testing.assert_allclose(np.stack(guided_filter.fit(values), -1), expected, atol=2e-4)
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_refined_edges_have_no_specks(seed: int) -> None:
+def test_refinement_adds_no_small_regions_or_holes(seed: int) -> None:
     """Small regions and holes are those of the map; pixels of the object are connected by their corners too."""
     disc = cv2.circle(np.zeros((240, 427), np.float32), (210, 120), 70, 1, -1)
     probability = np.asarray(cv2.GaussianBlur(disc, (0, 0), 25), np.float32)
@@ -71,56 +74,56 @@ def test_planes_are_sampled_as_if_they_were_resized_to_their_window() -> None:
         np.testing.assert_allclose(result[window], cv2.resize(plane, (260, 180)), atol=0.03)  # OpenCV 4: 1/32 cell
 
 
-def test_a_function_of_colour_is_its_own_fit() -> None:
+def test_guided_filter_preserves_a_linear_function_of_color() -> None:
     image = noise(40, 50)
     values = np.asarray(image @ np.array([0.5, -0.2, 0.3]) / 255 + 0.1, np.float32)
-    found = GuidedFilter(image, 4, 1e-6).filter(values)
-    np.testing.assert_allclose(found, values, atol=1e-3)
+    actual = GuidedFilter(image, 4, 1e-6).filter(values)
+    np.testing.assert_allclose(actual, values, atol=1e-3)
 
 
-def test_the_solution_is_that_of_the_linear_system() -> None:
-    """The oracle: the matrix of the energy, a column a pixel, solved directly."""
+def test_matte_solver_matches_a_direct_solution() -> None:
+    """The reference solves the energy's matrix directly, with one column per pixel."""
     image = noise(9, 10)
     rng = np.random.default_rng(2)
-    said = np.asarray(rng.random((9, 10)), np.float32)
-    hold = np.asarray(rng.uniform(0.2, 1, (9, 10)), np.float32)
-    colours = GuidedFilter(image, 1, 0.05)
+    target = np.asarray(rng.random((9, 10)), np.float32)
+    weights = np.asarray(rng.uniform(0.2, 1, (9, 10)), np.float32)
+    guided_filter = GuidedFilter(image, 1, 0.05)
     units = np.eye(90, dtype=np.float32).reshape(90, 9, 10)
-    smoothness = np.stack([(unit - colours.filter(unit)).ravel() for unit in units], 1)
+    smoothness = np.stack([(unit - guided_filter.filter(unit)).ravel() for unit in units], 1)
     inner = np.ix_(range(90), range(90))
-    expected = np.linalg.solve(smoothness[inner] + np.diag(hold.ravel()), (hold * said).ravel()).reshape(9, 10)
-    found = refinement._solve(colours, said, hold, steps=60)
-    np.testing.assert_allclose(found[2:-2, 2:-2], np.clip(expected, 0, 1)[2:-2, 2:-2], atol=0.02)
+    expected = np.linalg.solve(smoothness[inner] + np.diag(weights.ravel()), (weights * target).ravel()).reshape(9, 10)
+    actual = refinement._solve(guided_filter, target, weights, steps=60)
+    np.testing.assert_allclose(actual[2:-2, 2:-2], np.clip(expected, 0, 1)[2:-2, 2:-2], atol=0.02)
 
 
 @pytest.mark.parametrize("size", [(96, 160), (241, 427), (480, 853)])
-def test_a_border_that_is_off_comes_back_to_the_picture(size: tuple[int, int]) -> None:
+def test_shifted_edge_is_aligned_with_the_image(size: tuple[int, int]) -> None:
     height, width = size
     disc = np.zeros(size, np.float32)
     cv2.circle(disc, (width // 2, height // 2), height // 3, 1, -1)
     image = np.where(disc[..., None] > 0, np.array((200, 60, 40), np.uint8), np.array((40, 90, 160), np.uint8))
     image = np.asarray(image + noise(*size) % 8, np.uint8)
-    off = soft(np.roll(disc, max(2, height // 120), axis=1))
-    before = np.mean((off >= 0.5) != (disc > 0))
-    for found in (EdgeRefiner(image, off).refined(), EdgeRefiner(image, off).opacity()):
-        assert found.dtype == np.float32
-        assert found.shape == size
-        assert found.min() >= 0
-        assert found.max() <= 1
-        assert np.mean((found >= 0.5) != (disc > 0)) < 0.35 * before
+    shifted_map = coarsen(np.roll(disc, max(2, height // 120), axis=1))
+    initial_error = np.mean((shifted_map >= 0.5) != (disc > 0))
+    for actual in (EdgeRefiner(image, shifted_map).refined(), EdgeRefiner(image, shifted_map).opacity()):
+        assert actual.dtype == np.float32
+        assert actual.shape == size
+        assert actual.min() >= 0
+        assert actual.max() <= 1
+        assert np.mean((actual >= 0.5) != (disc > 0)) < 0.35 * initial_error
 
 
-def test_what_is_certain_stays() -> None:
+def test_refinement_keeps_certain_pixels() -> None:
     probability = np.zeros((64, 96), np.float32)
     assert np.array_equal(EdgeRefiner(noise(64, 96), probability).refined(), probability)
     assert not EdgeRefiner(noise(64, 96), probability).opacity().any()
     probability[:, 48:] = 1
-    found = EdgeRefiner(noise(64, 96), probability).refined()
-    assert np.array_equal(found[:, :20], probability[:, :20])
-    assert np.array_equal(found[:, 76:], probability[:, 76:])
+    actual = EdgeRefiner(noise(64, 96), probability).refined()
+    assert np.array_equal(actual[:, :20], probability[:, :20])
+    assert np.array_equal(actual[:, 76:], probability[:, 76:])
 
 
-def test_specks_are_dropped_and_small_holes_closed() -> None:
+def test_matte_drops_small_regions_and_closes_small_holes() -> None:
     probability = np.zeros((240, 320), np.float32)
     probability[60:180, 80:240] = 1
     probability[118:122, 158:162] = 0
@@ -134,7 +137,7 @@ def test_specks_are_dropped_and_small_holes_closed() -> None:
 def test_a_matte_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     scene = draw_edge_scene(np.random.default_rng(4), kind, (427, 240))
     exposed = scene.expose(3)
-    probability = soft(exposed.alpha)
+    probability = coarsen(exposed.alpha)
     region = cv2.dilate(((exposed.alpha > 0.02) & (exposed.alpha < 0.98)).view(np.uint8), np.ones((11, 11))) > 0
     ramp = np.clip(2 * probability - np.float32(0.5), 0, 1)
     errors = []
@@ -145,14 +148,14 @@ def test_a_matte_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     assert errors[1] < 0.75 * errors[0]
 
 
-def test_what_the_map_is_sure_of_is_opaque_before_a_crowd() -> None:
+def test_certain_pixels_are_opaque_on_a_cluttered_background() -> None:
     for seed in range(3):
         image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), "hair", (427, 240), crowd=50).expose(3)
         is_inside = cv2.erode(alpha, np.ones((11, 11))) == 1
-        assert np.mean(EdgeRefiner(image, soft(alpha)).opacity()[is_inside] < 0.9) < 0.01
+        assert np.mean(EdgeRefiner(image, coarsen(alpha)).opacity()[is_inside] < 0.9) < 0.01
 
 
-def test_what_the_map_is_unsure_of_is_not_see_through() -> None:
+def test_uncertain_limb_is_not_transparent() -> None:
     """A limb beside the body, before a crowd: only its edges may be soft."""
     probability = np.zeros((240, 427), np.float32)
     probability[40:200, 150:230] = 1
@@ -163,40 +166,40 @@ def test_what_the_map_is_unsure_of_is_not_see_through() -> None:
     assert limb.mean() > 0.9
 
 
-def test_opacity_is_averaged_along_the_flow_where_frames_look_alike() -> None:
+def test_alpha_is_averaged_along_the_flow_where_frames_match() -> None:
     image = noise(60, 80)
-    moved = np.roll(image, 3, axis=1)
+    shifted_image = np.roll(image, 3, axis=1)
     alpha = np.zeros((60, 80), np.float32)
     alpha[:, 30:50] = 0.9
     flow = np.full((30, 40, 2), (-1.5, 0), np.float32)  # half the size: three pixels of the frame's
-    steady = stream.MatteSmoother()
-    assert np.array_equal(steady(image, alpha, None), alpha)
-    found = steady(moved, np.zeros_like(alpha), flow)
-    np.testing.assert_allclose(found[:, 35:51], 0.9 * 0.8 / 1.8, atol=0.01)
-    assert found[:, :30].max() == 0
-    assert np.array_equal(steady(noise(60, 80, 9), alpha, None), alpha)
+    smoother = stream.MatteSmoother()
+    assert np.array_equal(smoother(image, alpha, None), alpha)
+    actual = smoother(shifted_image, np.zeros_like(alpha), flow)
+    np.testing.assert_allclose(actual[:, 35:51], 0.9 * 0.8 / 1.8, atol=0.01)
+    assert actual[:, :30].max() == 0
+    assert np.array_equal(smoother(noise(60, 80, 9), alpha, None), alpha)
 
 
-def test_the_stream_adds_what_is_asked_for() -> None:
+def test_refine_edges_returns_the_map_refined_map_or_matte() -> None:
     exposed = [draw_edge_scene(np.random.default_rng(1), "defocus", (214, 120)).expose(t) for t in range(3)]
-    given = []
+    inputs = []
     for index, (image, alpha, _) in enumerate(exposed):
-        step = DISFlow().estimate(image, exposed[index - 1].image) if index else None
-        given.append((SegmentedFrame.from_frame(Frame(index, image, index / 24, str(index)), soft(alpha)), step))
-    assert [result for result, _ in stream.refine_edges(given, "map")] == [result for result, _ in given]
-    refined = [result for result, _ in stream.refine_edges(given, "refined")]
-    matte = [result for result, _ in stream.refine_edges(given, "matte")]
-    for (before, _), one, other in zip(given, refined, matte, strict=True):
-        assert one.alpha is None
-        assert other.alpha is not None
-        assert np.array_equal(one.probability, other.probability)
-        assert not np.array_equal(one.probability, before.probability)
-        assert one.name == other.name == before.name
-    part = [result for result, _ in stream.refine_edges(given[1:], "matte")]
-    assert np.array_equal(part[1].alpha, matte[2].alpha)  # a part of a video has what the whole has
+        flow = DISFlow().estimate(image, exposed[index - 1].image) if index else None
+        inputs.append((SegmentedFrame.from_frame(Frame(index, image, index / 24, str(index)), coarsen(alpha)), flow))
+    assert [result for result, _ in stream.refine_edges(inputs, "map")] == [result for result, _ in inputs]
+    refined = [result for result, _ in stream.refine_edges(inputs, "refined")]
+    matte = [result for result, _ in stream.refine_edges(inputs, "matte")]
+    for (before, _), refined_frame, matte_frame in zip(inputs, refined, matte, strict=True):
+        assert refined_frame.alpha is None
+        assert matte_frame.alpha is not None
+        assert np.array_equal(refined_frame.probability, matte_frame.probability)
+        assert not np.array_equal(refined_frame.probability, before.probability)
+        assert refined_frame.name == matte_frame.name == before.name
+    shard = [result for result, _ in stream.refine_edges(inputs[1:], "matte")]
+    assert np.array_equal(shard[1].alpha, matte[2].alpha)  # a shard gets the same matte as the whole video
 
 
-def test_predicted_is_the_sum() -> None:
+def test_apply_fit_is_a_weighted_sum_of_colors_plus_an_offset() -> None:
     planes = [np.full((2, 3), value, np.float32) for value in (1, 2, 3, 4)]
-    colours = [np.full((2, 3), value, np.float32) for value in (0.1, 0.2, 0.3)]
-    np.testing.assert_allclose(apply_fit(planes, colours), 0.1 + 0.4 + 0.9 + 4)
+    colors = [np.full((2, 3), value, np.float32) for value in (0.1, 0.2, 0.3)]
+    np.testing.assert_allclose(apply_fit(planes, colors), 0.1 + 0.4 + 0.9 + 4)

@@ -1,4 +1,4 @@
-"""What a Segmenter is given: other things than RGB images are refused with what to pass, arrays may be used again."""
+"""Input of a Segmenter: anything but RGB images is refused with a remedy, and arrays can be reused."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from isomer.model.network import Isomer
 from isomer.segment import Segmenter
 from isomer.segment.frames import open_capture, validate_frames
 
-Picture = NDArray[np.uint8]
+RGBImage = NDArray[np.uint8]
 
 
 @pytest.fixture(scope="module")
@@ -36,12 +36,12 @@ def segmenter(network: Isomer) -> Segmenter:
 
 
 @pytest.fixture(scope="module")
-def reference(segmenter: Segmenter, images: list[Picture]) -> list[NDArray[np.float32]]:
+def reference(segmenter: Segmenter, images: list[RGBImage]) -> list[NDArray[np.float32]]:
     return [result.probability for result in segmenter(images)]
 
 
-# Images of other kinds, what is said of them, and what to do.
-KINDS: dict[str, tuple[Callable[[Picture], object], str, str]] = {
+# Invalid images: the conversion that makes one, the problem in the message, and the suggested code.
+KINDS: dict[str, tuple[Callable[[RGBImage], object], str, str]] = {
     "float": (lambda image: image / 255, "float64", "(255 * image).round().astype(np.uint8)"),
     "float32": (lambda image: np.float32(image / 255), "float32", "(255 * image).round().astype(np.uint8)"),
     "uint16": (lambda image: image.astype(np.uint16) * 257, "uint16", "(image // 257).astype(np.uint8)"),
@@ -60,26 +60,26 @@ KINDS: dict[str, tuple[Callable[[Picture], object], str, str]] = {
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("in_frames", [False, True])
-def test_an_image_of_another_kind_is_named_and_what_to_pass(
-    kind: str, in_frames: bool, segmenter: Segmenter, images: list[Picture]
+def test_error_for_an_invalid_image_names_the_problem_and_a_fix(
+    kind: str, in_frames: bool, segmenter: Segmenter, images: list[RGBImage]
 ) -> None:
     convert, problem, code = KINDS[kind]
-    given: list[Any] = [images[0], *map(convert, images[1:])]
+    inputs: list[Any] = [images[0], *map(convert, images[1:])]
     if in_frames:
-        given = [Frame(index, image, float(index), str(index)) for index, image in enumerate(given)]
+        inputs = [Frame(index, image, float(index), str(index)) for index, image in enumerate(inputs)]
     with pytest.raises(InputError) as caught:
-        list(segmenter(given))
+        list(segmenter(inputs))
     assert str(caught.value).startswith(f"frames[1]: {problem}; pass RGB images, uint8 [H, W, 3]")
     assert code in str(caught.value)
 
 
 @pytest.mark.parametrize("kind", [kind for kind, (_, _, code) in KINDS.items() if code])
-def test_what_to_pass_is_right(kind: str, images: list[Picture]) -> None:
+def test_suggested_fix_gives_a_valid_image(kind: str, images: list[RGBImage]) -> None:
     """The code in the message is run on the image that it is about."""
     convert, _, code = KINDS[kind]
-    given: Any = convert(images[0])
-    mended = eval(code, {"image": given, "np": np})
-    first, _ = validate_frames([mended, mended])
+    invalid_image: Any = convert(images[0])
+    fixed_image = eval(code, {"image": invalid_image, "np": np})
+    first, _ = validate_frames([fixed_image, fixed_image])
     is_gray = "gray" in kind or "channel" in kind
     np.testing.assert_array_equal(first.image, np.dstack([images[0][..., 0]] * 3) if is_gray else images[0])
 
@@ -93,12 +93,12 @@ def test_what_to_pass_is_right(kind: str, images: list[Picture]) -> None:
         (np.zeros((64, 64, 3), np.uint8), r"frames: an array \[64, 64, 3\]; pass several images, uint8 \[N, H, W, 3\]"),
     ],
 )
-def test_what_cannot_be_frames_is_refused_at_once(frames: object, message: str, segmenter: Segmenter) -> None:
+def test_input_that_is_not_frames_is_refused_at_once(frames: object, message: str, segmenter: Segmenter) -> None:
     with pytest.raises(InputError, match=message):
         segmenter(frames)  # type: ignore[arg-type]
 
 
-def test_frames_are_of_one_size_and_at_least_two(segmenter: Segmenter, images: list[Picture]) -> None:
+def test_frames_must_have_one_size_and_be_at_least_two(segmenter: Segmenter, images: list[RGBImage]) -> None:
     with pytest.raises(InputError, match=r"^frames\[2\]: \[64, 256, 3\], but the frames before are \[128, 256, 3\]"):
         list(segmenter([images[0], images[1], images[2][:64]]))
     with pytest.raises(InputError, match=r"^frames: only one; motion needs at least two$"):
@@ -109,36 +109,36 @@ def test_frames_are_of_one_size_and_at_least_two(segmenter: Segmenter, images: l
 
 @pytest.mark.parametrize("buffers", [1, 3])
 @pytest.mark.parametrize("in_frames", [False, True])
-def test_an_array_may_be_filled_again(
+def test_caller_can_reuse_its_image_buffers(
     buffers: int,
     in_frames: bool,
     segmenter: Segmenter,
-    images: list[Picture],
+    images: list[RGBImage],
     reference: list[NDArray[np.float32]],
 ) -> None:
     ring = np.empty((buffers, *images[0].shape), np.uint8)
 
-    def refilled() -> Iterator[Frame | Picture]:
+    def refill_buffers() -> Iterator[Frame | RGBImage]:
         for index, image in enumerate(images):
             buffer = ring[index % buffers]
             buffer[:] = image
             yield Frame(index, buffer, float(index), str(index)) if in_frames else buffer
 
-    found = [result.probability for result in segmenter(refilled())]
-    np.testing.assert_array_equal(found, reference)
+    probabilities = [result.probability for result in segmenter(refill_buffers())]
+    np.testing.assert_array_equal(probabilities, reference)
 
 
-def test_views_of_other_layouts_are_the_same_images(
-    segmenter: Segmenter, images: list[Picture], reference: list[NDArray[np.float32]]
+def test_array_views_and_stacks_give_the_same_maps(
+    segmenter: Segmenter, images: list[RGBImage], reference: list[NDArray[np.float32]]
 ) -> None:
     bgr = [np.ascontiguousarray(image[..., ::-1]) for image in images]
-    found = [result.probability for result in segmenter([image[..., ::-1] for image in bgr])]
-    np.testing.assert_array_equal(found, reference)
-    found = [result.probability for result in segmenter(np.stack(images))]
-    np.testing.assert_array_equal(found, reference)
+    probabilities = [result.probability for result in segmenter([image[..., ::-1] for image in bgr])]
+    np.testing.assert_array_equal(probabilities, reference)
+    probabilities = [result.probability for result in segmenter(np.stack(images))]
+    np.testing.assert_array_equal(probabilities, reference)
 
 
-def test_pillow_images_and_an_opencv_capture_are_frames(images: list[Picture], tmp_path: Path) -> None:
+def test_pillow_images_and_an_opencv_capture_are_frames(images: list[RGBImage], tmp_path: Path) -> None:
     for frame, image in zip(validate_frames(list(map(Image.fromarray, images))), images, strict=True):
         np.testing.assert_array_equal(frame.image, image)
     for index, image in enumerate(images):
@@ -148,8 +148,8 @@ def test_pillow_images_and_an_opencv_capture_are_frames(images: list[Picture], t
         np.testing.assert_array_equal(frame.image, image)
 
 
-class OneAtATime:
-    """An estimator that is no good for two threads at once, and notices."""
+class SingleThreadFlow:
+    """A flow estimator that fails if two threads call it at once."""
 
     def __init__(self) -> None:
         self._estimate = DISFlow()
@@ -163,40 +163,40 @@ class OneAtATime:
             self._busy.release()
 
 
-@pytest.mark.parametrize("flow", ["dis", OneAtATime()])
-def test_streams_in_several_threads_give_the_maps_of_one(
-    flow: object, network: Isomer, images: list[Picture], reference: list[NDArray[np.float32]]
+@pytest.mark.parametrize("flow", ["dis", SingleThreadFlow()])
+def test_streams_in_several_threads_give_the_same_maps_as_one(
+    flow: object, network: Isomer, images: list[RGBImage], reference: list[NDArray[np.float32]]
 ) -> None:
-    shared = Segmenter(network, size=64, device="cpu", flow=flow)  # type: ignore[arg-type]
-    found: dict[int, list[NDArray[np.float32]]] = {}
+    shared_segmenter = Segmenter(network, size=64, device="cpu", flow=flow)  # type: ignore[arg-type]
+    probabilities: dict[int, list[NDArray[np.float32]]] = {}
 
-    def work(number: int) -> None:
-        found[number] = [result.probability for result in shared(images)]
+    def work(index: int) -> None:
+        probabilities[index] = [result.probability for result in shared_segmenter(images)]
 
-    threads = [threading.Thread(target=work, args=(number,), daemon=True) for number in range(3)]
+    threads = [threading.Thread(target=work, args=(index,), daemon=True) for index in range(3)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join(120)
-    assert sorted(found) == [0, 1, 2]
-    for maps in found.values():
+    assert sorted(probabilities) == [0, 1, 2]
+    for maps in probabilities.values():
         np.testing.assert_allclose(maps, reference, atol=1e-5)
 
 
 @pytest.mark.parametrize("ahead", [0, 2])
-def test_two_streams_in_turn_do_not_mix(ahead: int, network: Isomer, images: list[Picture]) -> None:
+def test_two_streams_in_turn_do_not_mix(ahead: int, network: Isomer, images: list[RGBImage]) -> None:
     segmenter = Segmenter(network, size=64, device="cpu", ahead=ahead)
     orders = images, images[::-1]
     forward, backward = [[result.probability for result in segmenter(order)] for order in orders]
-    for one, other in zip(*map(segmenter, orders), strict=True):
-        np.testing.assert_allclose(one.probability, forward[one.index], atol=1e-5)
-        np.testing.assert_allclose(other.probability, backward[other.index], atol=1e-5)
+    for forward_result, backward_result in zip(*map(segmenter, orders), strict=True):
+        np.testing.assert_allclose(forward_result.probability, forward[forward_result.index], atol=1e-5)
+        np.testing.assert_allclose(backward_result.probability, backward[backward_result.index], atol=1e-5)
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="forks")
 @pytest.mark.parametrize("is_new", [False, True])
-def test_a_fork_is_refused(is_new: bool, segmenter: Segmenter, network: Isomer, images: list[Picture]) -> None:
-    """It would wait for ever for threads that the fork does not have."""
+def test_a_fork_is_refused(is_new: bool, segmenter: Segmenter, network: Isomer, images: list[RGBImage]) -> None:
+    """A forked process would wait forever for threads that it does not have."""
 
     def child() -> None:
         try:
@@ -210,13 +210,13 @@ def test_a_fork_is_refused(is_new: bool, segmenter: Segmenter, network: Isomer, 
     assert process.exitcode == 42
 
 
-class Drawn:
+class DrawnSource:
     """A source that draws its frames, with weak references to all of their images."""
 
     path, size, fps, count = Path("clip.mp4"), (32, 24), Fraction(25), 6
 
     def __init__(self) -> None:
-        self.images: list[weakref.ref[Picture]] = []
+        self.images: list[weakref.ref[RGBImage]] = []
 
     def __iter__(self) -> Iterator[Frame]:
         for index in range(self.count):
@@ -226,10 +226,10 @@ class Drawn:
 
 
 def test_no_frame_is_held_after_the_next_has_been_taken() -> None:
-    """Large ones fill the memory."""
-    source = Drawn()
+    """Large frames would fill the memory."""
+    source = DrawnSource()
     frames = validate_frames(SampledFrames(source))
-    copies: list[weakref.ref[Picture]] = []
+    copies: list[weakref.ref[RGBImage]] = []
     for _ in range(3):
         copies.append(weakref.ref(next(frames).image))
     assert [image() is None for image in source.images] == [True, True, False]  # the source's own loop has the third

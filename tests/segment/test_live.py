@@ -38,7 +38,7 @@ class Device:
             raise self.failure
 
 
-def until(source: LiveSource, arrived: int) -> None:
+def wait_for_frames(source: LiveSource, arrived: int) -> None:
     deadline = time.monotonic() + 5
     while source.arrived < arrived:
         assert time.monotonic() < deadline
@@ -52,10 +52,10 @@ def test_only_the_newest_frame_waits() -> None:
     device.sent.release()
     assert next(frames).index == 0
     device.sent.release(4)
-    until(source, 5)
+    wait_for_frames(source, 5)
     assert next(frames).index == 4
     device.sent.release(5)
-    until(source, 10)
+    wait_for_frames(source, 10)
     assert [frame.index for frame in frames] == [9]
     assert source.arrived == 10
 
@@ -69,7 +69,7 @@ def test_age_counts_from_arrival() -> None:
     assert 0.05 <= source.age(frame) < 5
 
 
-def test_the_devices_failure_comes_out_after_its_frames() -> None:
+def test_device_error_is_raised_after_its_frames() -> None:
     device = Device(1, OSError("unplugged"))
     device.sent.release()
     frames = iter(LiveSource(device))
@@ -84,7 +84,7 @@ def test_closing_ends_the_thread() -> None:
     frames = iter(LiveSource(device))
     next(frames)
     frames.close()  # type: ignore[attr-defined]
-    assert not is_watched()
+    assert not is_reader_running()
 
 
 def test_a_file_plays_at_its_own_pace(scene: Scene, tmp_path: Path) -> None:
@@ -97,36 +97,36 @@ def test_a_file_plays_at_its_own_pace(scene: Scene, tmp_path: Path) -> None:
 
 
 @pytest.fixture
-def pausing(tmp_path: Path) -> Path:
-    """A video that shows its second picture for a minute, and nothing new."""
+def paused_video(tmp_path: Path) -> Path:
+    """Return a video that shows its second frame for a minute."""
     path = tmp_path / "pausing.mkv"
     with av.open(str(path), "w") as file:
         stream = file.add_stream("ffv1", rate=25)
         stream.width, stream.height, stream.pix_fmt = 16, 16, "yuv420p"
         stream.codec_context.time_base = Fraction(1, 1000)
         for stamp in (0, 40, 60_000):
-            picture = av.VideoFrame(16, 16, "yuv420p")
-            picture.pts, picture.time_base = stamp, Fraction(1, 1000)
-            file.mux(stream.encode(picture))
+            frame = av.VideoFrame(16, 16, "yuv420p")
+            frame.pts, frame.time_base = stamp, Fraction(1, 1000)
+            file.mux(stream.encode(frame))
         file.mux(stream.encode(None))
     return path
 
 
-def is_watched() -> bool:
+def is_reader_running() -> bool:
     return any(thread.name == "isomer-live" for thread in threading.enumerate())
 
 
-def test_a_pause_ends_with_the_time_that_was_given(pausing: Path) -> None:
+def test_time_limit_ends_a_paused_video(paused_video: Path) -> None:
     start = time.monotonic()
-    assert [frame.index for frame in open_live(pausing, seconds=0.5)][-1] == 1
+    assert [frame.index for frame in open_live(paused_video, seconds=0.5)][-1] == 1
     assert 0.5 <= time.monotonic() - start < 30
-    assert not is_watched()
+    assert not is_reader_running()
 
 
-def test_a_pause_ends_with_the_first_interrupt(pausing: Path) -> None:
-    frames = iter(open_live(pausing))
+def test_first_interrupt_ends_a_paused_video(paused_video: Path) -> None:
+    frames = iter(open_live(paused_video))
     next(frames)
-    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it
+    previous_handler = signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it
     try:
         timer = threading.Timer(0.3, signal.raise_signal, [signal.SIGINT])
         timer.start()
@@ -134,12 +134,12 @@ def test_a_pause_ends_with_the_first_interrupt(pausing: Path) -> None:
         with pytest.raises(KeyboardInterrupt):
             list(frames)
     finally:
-        signal.signal(signal.SIGINT, before)
+        signal.signal(signal.SIGINT, previous_handler)
     assert time.monotonic() - start < 30
-    assert not is_watched()
+    assert not is_reader_running()
 
 
-def test_time_that_is_up_ends_a_camera_that_gives_nothing() -> None:
+def test_time_limit_ends_a_camera_without_frames() -> None:
     assert list(LiveSource(Device(1), seconds=0.1)) == []
 
 
@@ -149,21 +149,21 @@ def test_a_missing_source_is_refused(source: str) -> None:
         open_live(source)
 
 
-def test_the_verb_writes_an_overlay_and_prints_the_latency(
+def test_live_command_writes_an_overlay_and_prints_the_latency(
     scene: Scene, weights: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     write_clip(SceneSource(scene, 10, Fraction(10)), tmp_path / "clip.mp4")
     arguments = ["live", tmp_path / "clip.mp4", "-o", tmp_path / "out.mp4", "--model", weights, "--size", 64]
     assert main([*map(str, arguments), "--backend", "torch", "--device", "cpu"]) == 0
-    said = capsys.readouterr().out
-    match = re.match(r"(\d+) of (\d+) frames, .* latency \d+ ms \(median\), \d+ ms", said)
+    stdout = capsys.readouterr().out
+    match = re.match(r"(\d+) of (\d+) frames, .* latency \d+ ms \(median\), \d+ ms", stdout)
     assert match
-    shown, arrived = map(int, match.groups())
-    assert 2 <= shown <= arrived == 10
-    assert len(list(open_frames(tmp_path / "out.mp4"))) == shown
+    shown_count, arrived_count = map(int, match.groups())
+    assert 2 <= shown_count <= arrived_count == 10
+    assert len(list(open_frames(tmp_path / "out.mp4"))) == shown_count
 
 
-def test_a_part_of_a_file_plays_at_once(tmp_path: Path) -> None:
+def test_start_and_end_select_frames_of_a_file_and_are_refused_for_cameras(tmp_path: Path) -> None:
     write_clip(SceneSource(draw_scene(np.random.default_rng(0), (64, 48)), 30), tmp_path / "clip.mp4")
     source = open_live(tmp_path / "clip.mp4", start="0.5s", end=14)
     assert {frame.index for frame in source} <= {12, 13, 14}  # a busy machine drops some

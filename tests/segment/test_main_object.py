@@ -11,7 +11,7 @@ MAIN = np.s_[20:60, 20:60]
 
 
 @pytest.mark.parametrize(
-    ("other", "value", "is_kept"),
+    ("other_region", "value", "is_kept"),
     [
         (np.s_[30:46, 100:116], 0.7, False),  # small, uncertain and far away
         (np.s_[30:46, 100:116], 0.9, True),  # certain
@@ -20,17 +20,17 @@ MAIN = np.s_[20:60, 20:60]
     ],
 )
 def test_uncertain_small_regions_far_from_the_main_object_are_left_out(
-    other: tuple[slice, slice], value: float, is_kept: bool
+    other_region: tuple[slice, slice], value: float, is_kept: bool
 ) -> None:
     probability = np.zeros((80, 140), np.float32)
-    probability[MAIN], probability[other] = 0.9, value
-    kept = keep_main_object(probability)
-    assert (kept[MAIN] == probability[MAIN]).all()
-    assert (kept[other] >= 0.5).all() == is_kept
-    assert (kept[other] >= 0.5).any() == is_kept
+    probability[MAIN], probability[other_region] = 0.9, value
+    result = keep_main_object(probability)
+    assert (result[MAIN] == probability[MAIN]).all()
+    assert (result[other_region] >= 0.5).all() == is_kept
+    assert (result[other_region] >= 0.5).any() == is_kept
 
 
 def test_an_empty_map_stays_as_it_is() -> None:
     probability = np.full((8, 8), 0.3, np.float32)
-    kept = keep_main_object(probability)
-    assert (kept == probability).all()
+    result = keep_main_object(probability)
+    assert (result == probability).all()

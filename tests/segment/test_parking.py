@@ -16,7 +16,7 @@ def enlarge(image, index):
     return np.roll(cv2.resize(image, (2800, 1570)), index, 1)
 
 
-def test_frames_return_whole_and_few_are_in_memory():
+def test_large_frames_come_back_unchanged_and_few_stay_in_memory():
     segmenter = Segmenter(quality="fast", edges="map")
     tracemalloc.start()
     for frame in segmenter(enlarge(IMAGE, index) for index in range(20)):

@@ -29,16 +29,16 @@ def segment(clip: Path, weights: Path, *arguments: object, **options: object) ->
     return segment_video(clip, *arguments, **settings).outputs  # type: ignore[arg-type]
 
 
-def pictures(path: Path) -> list[NDArray[np.uint8]]:
+def decode_frames(path: Path) -> list[NDArray[np.uint8]]:
     with av.open(str(path)) as file:
-        return [picture.to_ndarray(format="rgb24") for picture in file.decode(video=0)]
+        return [frame.to_ndarray(format="rgb24") for frame in file.decode(video=0)]
 
 
-def test_with_nothing_but_a_video_the_overlay_goes_next_to_it(clip: Path, weights: Path) -> None:
+def test_default_output_is_an_overlay_next_to_the_video(clip: Path, weights: Path) -> None:
     (overlay,) = segment(clip, weights)
     assert overlay == clip.with_name("clip_overlay.mp4")
-    found = open_frames(overlay)
-    assert (found.size, found.fps, found.count) == ((256, 128), 25, 8)
+    source = open_frames(overlay)
+    assert (source.size, source.fps, source.count) == ((256, 128), 25, 8)
     assert sorted(path.name for path in clip.parent.iterdir()) == ["clip.mp4", "clip_overlay.mp4"]
 
 
@@ -52,19 +52,19 @@ def test_masks_are_the_maps_at_the_threshold(clip: Path, weights: Path, tmp_path
         np.testing.assert_array_equal(read_gray(masks / f"{result.name}.png"), expected)
 
 
-def test_composites_have_their_background_and_videos_their_sound(weights: Path, tmp_path: Path) -> None:
+def test_composites_have_the_background_and_keep_the_audio(weights: Path, tmp_path: Path) -> None:
     with av.open(str(tmp_path / "clip.mp4"), "w") as file:
-        video, sound = file.add_stream("libx264", rate=25), file.add_stream("aac", rate=16_000, layout="mono")
+        video, audio_stream = file.add_stream("libx264", rate=25), file.add_stream("aac", rate=16_000, layout="mono")
         video.width, video.height, video.pix_fmt = 96, 64, "yuv420p"
         for level in range(6):
             image = np.full((64, 96, 3), 40 * level, np.uint8)
             file.mux(video.encode(av.VideoFrame.from_ndarray(image, "rgb24")))
         samples = av.AudioFrame.from_ndarray(np.zeros((1, 4096), np.float32), "fltp", "mono")
         samples.sample_rate = 16_000
-        for stream, last in ((video, None), (sound, samples), (sound, None)):
+        for stream, last in ((video, None), (audio_stream, samples), (audio_stream, None)):
             file.mux(stream.encode(last))
     for audio in (True, False):
-        composite, stills = segment(
+        composite, image_folder = segment(
             tmp_path / "clip.mp4",
             weights,
             tmp_path / "out",
@@ -75,18 +75,18 @@ def test_composites_have_their_background_and_videos_their_sound(weights: Path, 
         )
         with av.open(str(composite)) as file:
             assert len(file.streams.audio) == audio
-        assert (read_image(stills / "00003.png") == (0x10, 0x20, 0x30)).all()
+        assert (read_image(image_folder / "00003.png") == (0x10, 0x20, 0x30)).all()
 
 
 def test_several_outputs_at_once_go_into_one_folder(clip: Path, weights: Path, tmp_path: Path) -> None:
-    kinds = ["overlay", "mask", "cutout", "masks", "probabilities", "cutouts"]
-    outputs = segment(clip, weights, tmp_path / "all", formats=kinds)
+    formats = ["overlay", "mask", "cutout", "masks", "probabilities", "cutouts"]
+    outputs = segment(clip, weights, tmp_path / "all", formats=formats)
     assert {path.parent for path in outputs} == {tmp_path / "all"}
     for path in outputs:
         if path.is_dir():
             assert len(list(path.iterdir())) == 8
         elif path.suffix in (".mp4", ".mov", ".webm"):
-            assert len(pictures(path)) == 8
+            assert len(decode_frames(path)) == 8
 
 
 def test_stride_takes_every_nth_frame_at_its_time(clip: Path, weights: Path, tmp_path: Path) -> None:
@@ -94,7 +94,7 @@ def test_stride_takes_every_nth_frame_at_its_time(clip: Path, weights: Path, tmp
     assert sorted(path.stem for path in masks.iterdir()) == ["00000", "00003", "00006"]
     (overlay,) = segment(clip, weights, tmp_path / "overlay.mp4", stride=3)
     with av.open(str(overlay)) as file:
-        assert [picture.time for picture in file.decode(video=0)] == pytest.approx([0, 0.12, 0.24])
+        assert [frame.time for frame in file.decode(video=0)] == pytest.approx([0, 0.12, 0.24])
 
 
 def test_a_folder_of_images_is_a_video(scene: Scene, weights: Path, tmp_path: Path) -> None:
@@ -132,12 +132,12 @@ def test_bad_options_are_refused_and_nothing_is_written(
     assert [path.name for path in clip.parent.iterdir()] == ["clip.mp4"]
 
 
-def test_frames_are_not_the_path_of_a_video(images: list[NDArray[np.uint8]]) -> None:
+def test_list_of_frames_is_refused_as_a_video_path(images: list[NDArray[np.uint8]]) -> None:
     with pytest.raises(InputError, match=r"^video=list: not a path; isomer\.Segmenter takes frames"):
         segment_video(images)  # type: ignore[arg-type]
 
 
-def test_one_frame_is_no_video(scene: Scene, weights: Path, tmp_path: Path) -> None:
+def test_video_with_one_frame_is_refused(scene: Scene, weights: Path, tmp_path: Path) -> None:
     write_clip(SceneSource(scene, 1), tmp_path / "one.mp4")
     with pytest.raises(InputError, match=r"one\.mp4: has only one frame; motion needs at least two"):
         segment(tmp_path / "one.mp4", weights)
@@ -149,12 +149,12 @@ def test_a_failure_midway_leaves_neither_files_nor_threads(
 ) -> None:
     write = OutputWriter.write
 
-    def failing(self: OutputWriter, result: SegmentedFrame) -> None:
+    def write_or_fail(self: OutputWriter, result: SegmentedFrame) -> None:
         if result.index == 3:
             raise OSError("disk full")
         write(self, result)
 
-    monkeypatch.setattr(OutputWriter, "write", failing)
+    monkeypatch.setattr(OutputWriter, "write", write_or_fail)
     with pytest.raises(OSError, match="disk full") as caught:
         segment(clip, weights, formats=["overlay", "masks"])
     assert caught.value.__traceback__ is not None  # which holds the frames of the functions, and these the stages
@@ -162,30 +162,31 @@ def test_a_failure_midway_leaves_neither_files_nor_threads(
     assert [path.name for path in clip.parent.iterdir()] == ["clip.mp4"]
 
 
-@pytest.mark.parametrize(("threshold", "is_said"), [(0.5, False), (0.999999, True)])
-def test_a_video_in_which_nothing_is_found_is_said(
-    clip: Path, weights: Path, threshold: float, is_said: bool, recwarn: pytest.WarningsRecorder
+@pytest.mark.parametrize(("threshold", "has_warning"), [(0.5, False), (0.999999, True)])
+def test_video_without_an_object_gives_a_warning(
+    clip: Path, weights: Path, threshold: float, has_warning: bool, recwarn: pytest.WarningsRecorder
 ) -> None:
     segment_video(clip, model=weights, size=64, threshold=threshold)
     assert (
-        sum("clip.mp4: no object found, all masks are empty" in str(warning.message) for warning in recwarn) == is_said
+        sum("clip.mp4: no object found, all masks are empty" in str(warning.message) for warning in recwarn)
+        == has_warning
     )
 
 
-def test_a_video_without_motion_has_advice(tmp_path: Path) -> None:
+def test_warning_for_a_video_without_motion_gives_advice(tmp_path: Path) -> None:
     for index in range(3):
         write_image(tmp_path / "still" / f"{index}.png", np.full((96, 128, 3), 128, np.uint8))
     with pytest.warns(UserWarning, match=r"^still: no object found, all masks are empty; choose a part in which"):
         segment_video(tmp_path / "still", size=64)
 
 
-def test_objects_are_told_apart_in_the_outputs_that_can_hold_them(clip: Path, weights: Path, tmp_path: Path) -> None:
-    kinds = ["palette", "masks", "overlay"]
-    numbered, masks, overlay = segment(clip, weights, tmp_path, formats=kinds, objects=True, threshold=0.3)
-    found = 0
+def test_palette_output_has_object_ids_only_inside_the_masks(clip: Path, weights: Path, tmp_path: Path) -> None:
+    formats = ["palette", "masks", "overlay"]
+    palette_folder, masks, overlay = segment(clip, weights, tmp_path, formats=formats, objects=True, threshold=0.3)
+    labeled_pixels = 0
     for frame in open_frames(clip):
-        labels = read_palette(numbered / f"{frame.name}.png")
-        found += np.count_nonzero(labels)
+        labels = read_palette(palette_folder / f"{frame.name}.png")
+        labeled_pixels += np.count_nonzero(labels)
         assert not labels[read_gray(masks / f"{frame.name}.png") == 0].any()
-    assert found
-    assert len(pictures(overlay)) == 8
+    assert labeled_pixels
+    assert len(decode_frames(overlay)) == 8

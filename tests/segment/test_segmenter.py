@@ -37,8 +37,8 @@ def no_threads() -> bool:
 
 
 @pytest.mark.usefixtures("every_region")
-def test_maps_are_the_networks_own(network: Isomer, images: list[Image]) -> None:
-    """The oracle: each frame alone, resized by PyTorch and normalised by hand."""
+def test_maps_equal_the_output_of_the_network(network: Isomer, images: list[Image]) -> None:
+    """The reference processes each frame alone, resized by PyTorch and normalized in the test."""
     results = list(segmenter(network, key_interval=1, smoothing=0, edges="map")(images))
     assert [result.index for result in results] == list(range(len(images)))
     mean, std = (torch.tensor(values)[:, None, None] for values in (network.mean, network.std))
@@ -50,62 +50,64 @@ def test_maps_are_the_networks_own(network: Isomer, images: list[Image]) -> None
             inputs.append((small / 255 - mean) / std)
         with torch.inference_mode():
             expected = F.interpolate(network(*inputs).sigmoid(), frame.image.shape[:2], mode="bilinear")[0, 0]
-        found = results[frame.index].probability
-        assert found.dtype == np.float32
-        assert found.shape == frame.image.shape[:2]
-        np.testing.assert_allclose(found, expected.numpy(), atol=1e-3)
+        actual = results[frame.index].probability
+        assert actual.dtype == np.float32
+        assert actual.shape == frame.image.shape[:2]
+        np.testing.assert_allclose(actual, expected.numpy(), atol=1e-3)
 
 
 @pytest.mark.parametrize(("batch", "ahead"), [(1, 0), (5, 2), (5, 0), (32, 1)])
-def test_batches_and_threads_change_nothing(network: Isomer, images: list[Image], batch: int, ahead: int) -> None:
+def test_batch_size_and_prefetching_do_not_change_the_maps(
+    network: Isomer, images: list[Image], batch: int, ahead: int
+) -> None:
     expected = list(segmenter(network)(images))
-    found = list(segmenter(network, batch=batch, ahead=ahead)(images))
-    for one, other in zip(found, expected, strict=True):
-        assert one.index == other.index
-        np.testing.assert_allclose(one.probability, other.probability, atol=1e-4)
+    actual = list(segmenter(network, batch=batch, ahead=ahead)(images))
+    for result, expected_result in zip(actual, expected, strict=True):
+        assert result.index == expected_result.index
+        np.testing.assert_allclose(result.probability, expected_result.probability, atol=1e-4)
 
 
 @pytest.mark.usefixtures("every_region")
 @pytest.mark.parametrize("views", [2, 4])
 def test_views_are_averaged(network: Isomer, images: list[Image], views: int) -> None:
-    """The oracle: the network by hand on each image and flow, mirrored as vectors."""
+    """The reference runs the network on each image and flow; mirroring negates the flow in x."""
     results = list(segmenter(network, views=views, batch=2, key_interval=1, smoothing=0, edges="map")(images))
-    for moving in select_key_frames(frames(images), DISFlow(), both=True):
-        ahead, behind = moving.flows
-        seen = [(ahead, False), (behind, True), (behind, False), (ahead, True)][:views]
+    for motion in select_key_frames(frames(images), DISFlow(), both=True):
+        forward, backward = motion.flows
+        view_inputs = [(forward, False), (backward, True), (backward, False), (forward, True)][:views]
         maps = []
-        for flow, mirror in seen:
-            image, flow = moving.frame.image, flow.copy()
+        for flow, mirror in view_inputs:
+            image, flow = motion.frame.image, flow.copy()
             if mirror:
                 image, flow = image[:, ::-1], flow[:, ::-1] * (-1, 1)
             small = [resize_image(np.ascontiguousarray(x), (128, 64)) for x in (image, flow_to_image(np.float32(flow)))]
-            one = TorchBackend(network, "cpu")(small[0][None], small[1][None])[0]
-            maps.append(one[:, ::-1] if mirror else one)
-        expected = cv2.resize(np.mean(maps, axis=0), moving.frame.image.shape[1::-1])
-        np.testing.assert_allclose(results[moving.frame.index].probability, expected, atol=1e-4)
+            probability = TorchBackend(network, "cpu")(small[0][None], small[1][None])[0]
+            maps.append(probability[:, ::-1] if mirror else probability)
+        expected = cv2.resize(np.mean(maps, axis=0), motion.frame.image.shape[1::-1])
+        np.testing.assert_allclose(results[motion.frame.index].probability, expected, atol=1e-4)
 
 
 def test_the_same_input_gives_the_same_bytes(network: Isomer, images: list[Image]) -> None:
-    first, second = (b"".join(found.probability.tobytes() for found in segmenter(network)(images)) for _ in range(2))
+    first, second = (b"".join(result.probability.tobytes() for result in segmenter(network)(images)) for _ in range(2))
     assert first == second
 
 
 def test_memory_does_not_grow_with_the_length(network: Isomer, images: list[Image]) -> None:
-    made: list[weakref.ref[Image]] = []
-    alive = []
+    image_refs: list[weakref.ref[Image]] = []
+    alive_counts = []
 
     def endless() -> Iterator[Frame]:
         for index in count():
             image = images[index % len(images)].copy()
-            made.append(weakref.ref(image))
+            image_refs.append(weakref.ref(image))
             yield Frame(index, image, index / 24, str(index))
 
     stream = segmenter(network)(endless())
     for _ in islice(stream, 120):
-        alive.append(sum(image() is not None for image in made))
+        alive_counts.append(sum(image() is not None for image in image_refs))
     stream.close()
-    # 7 + 4 where the flow is found, 3 read ahead, up to 6 with each of the key frames between there and the caller.
-    assert max(alive) <= 48
+    # 7 + 4 in the flow stage, 3 read ahead, up to 6 with each of the key frames between there and the caller.
+    assert max(alive_counts) <= 48
 
 
 def test_stopping_early_leaves_no_thread(network: Isomer, images: list[Image]) -> None:
@@ -116,11 +118,11 @@ def test_stopping_early_leaves_no_thread(network: Isomer, images: list[Image]) -
 
 
 @pytest.mark.parametrize("stage", ["frames", "flow", "network"])
-def test_a_failure_of_any_stage_comes_as_it_is(network: Isomer, images: list[Image], stage: str) -> None:
+def test_error_in_any_stage_is_raised_unchanged(network: Isomer, images: list[Image], stage: str) -> None:
     class OwnError(Exception):
         pass
 
-    def failing(*_: object) -> NDArray[np.float32]:
+    def raise_error(*_: object) -> NDArray[np.float32]:
         raise OwnError
 
     def source() -> Iterator[Frame]:
@@ -128,12 +130,12 @@ def test_a_failure_of_any_stage_comes_as_it_is(network: Isomer, images: list[Ima
         if stage == "frames":
             raise OwnError
 
-    this = segmenter(network, **{"flow": failing} if stage == "flow" else {})
+    failing_segmenter = segmenter(network, **{"flow": raise_error} if stage == "flow" else {})
     if stage == "network":
-        failing.stride, failing.workers, failing.start = 32, 1, failing  # type: ignore[attr-defined]
-        this._runner = BatchRunner(failing, batch=1, views=1)  # type: ignore[arg-type]
+        raise_error.stride, raise_error.workers, raise_error.start = 32, 1, raise_error  # type: ignore[attr-defined]
+        failing_segmenter._runner = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
     with pytest.raises(OwnError):
-        list(this(source()))
+        list(failing_segmenter(source()))
     assert no_threads()
 
 
@@ -170,23 +172,23 @@ def test_network_size_keeps_area_and_aspect(frame: tuple[int, int], size: int, e
 
 
 @pytest.mark.usefixtures("every_region")
-def test_two_passes_are_one_if_the_second_changes_nothing(
+def test_two_passes_equal_one_if_the_second_changes_nothing(
     network: Isomer, images: list[Image], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     options: dict[str, object] = {"key_interval": 3, "views": 2, "edges": "map"}
     expected = list(segmenter(network, **options)(images))
-    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, taken_out: probability)
+    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: probability)
     monkeypatch.setattr("isomer.segment.first_pass.add_logits", lambda probability, logits: probability)
-    found = list(segmenter(network, **options, passes=2)(images))
-    assert [result.index for result in found] == [result.index for result in expected]
-    for one, other in zip(found, expected, strict=True):
-        np.testing.assert_allclose(one.probability, other.probability, atol=0.6 / 255)
+    actual = list(segmenter(network, **options, passes=2)(images))
+    assert [result.index for result in actual] == [result.index for result in expected]
+    for result_frame, expected_frame in zip(actual, expected, strict=True):
+        np.testing.assert_allclose(result_frame.probability, expected_frame.probability, atol=0.6 / 255)
 
 
-def test_what_is_taken_out_is_missing_in_the_frames_between_too(
+def test_removed_regions_are_missing_in_intermediate_frames_too(
     network: Isomer, images: list[Image], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, taken_out: 0 * probability)
+    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: 0 * probability)
     for result in segmenter(network, key_interval=3, passes=2)(images):
         assert not result.probability.any()
 
