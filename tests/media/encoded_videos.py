@@ -1,4 +1,4 @@
-"""Real videos, encoded here."""
+"""Helpers that draw images and encode them as videos."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ COLOURS = np.array([(200, 40, 40), (40, 180, 60), (50, 70, 210), (230, 220, 60)]
 
 
 def quadrants(width: int, height: int) -> NDArray[np.uint8]:
-    """Four flat colours, so that every rotation and mirroring shows."""
+    """Four flat colors, so that every rotation and mirroring shows."""
     rows, columns = np.arange(height) * 2 // height, np.arange(width) * 2 // width
     return COLOURS[2 * rows[:, None] + columns]
 
 
-def moving(count: int, width: int = 96, height: int = 64) -> list[NDArray[np.uint8]]:
+def moving_images(count: int, width: int = 96, height: int = 64) -> list[NDArray[np.uint8]]:
     """Noise columns that shift: every frame differs and none compresses to nothing."""
     row = np.random.default_rng(0).integers(0, 256, (1, width, 3), np.uint8)
     return [np.roll(np.repeat(row, height, axis=0), index, axis=1) for index in range(count)]
@@ -46,7 +46,7 @@ def encode(
                 stream.height, stream.width = image.shape[:2]
                 stream.pix_fmt = pixel_format
                 stream.codec_context.time_base = Fraction(1, 90_000) if times else 1 / Fraction(fps)
-                sound = file.add_stream("aac", rate=16_000, layout="mono") if audio else None
+                audio_stream = file.add_stream("aac", rate=16_000, layout="mono") if audio else None
             picture = av.VideoFrame.from_ndarray(image, "rgb24").reformat(
                 format=pixel_format, threads=1, **(reformat or {})
             )
@@ -55,24 +55,24 @@ def encode(
             file.mux(stream.encode(picture))
         assert stream is not None
         file.mux(stream.encode(None))
-        if sound is not None:
+        if audio_stream is not None:
             for block in range(40):
                 samples = av.AudioFrame.from_ndarray(np.zeros((1, 1024), np.float32), "fltp", "mono")
                 samples.sample_rate, samples.pts = 16_000, block * 1024
-                file.mux(sound.encode(samples))
-            file.mux(sound.encode(None))
+                file.mux(audio_stream.encode(samples))
+            file.mux(audio_stream.encode(None))
     return path
 
 
-def growing(path: Path, first: tuple[int, int], second: tuple[int, int]) -> Path:
-    """An H.264 stream whose pictures, six of each size, change from one to the other."""
-    parts = [encode(path.with_name(f"{size[0]}.h264"), moving(6, *size)) for size in (first, second)]
+def encode_size_change(path: Path, first_size: tuple[int, int], second_size: tuple[int, int]) -> Path:
+    """Write an H.264 stream with six frames of the first size and six of the second."""
+    parts = [encode(path.with_name(f"{size[0]}.h264"), moving_images(6, *size)) for size in (first_size, second_size)]
     path.write_bytes(b"".join(part.read_bytes() for part in parts))
     return path
 
 
 def assert_close(image: NDArray[np.uint8], expected: NDArray[np.uint8], tolerance: int = 5) -> None:
-    """Equal but for what the codec does; away from edges, where half-resolution colour bleeds."""
+    """Compare images within a codec's error, away from edges, where half-resolution color bleeds."""
     assert image.shape == expected.shape
     error = np.abs(image.astype(int) - expected)
     inside = np.ones(image.shape[:2], bool)

@@ -1,4 +1,4 @@
-"""Videos as people have them, made here: streams in any order, clocks that jump, rates that lie, side data."""
+"""Write videos with the quirks of real files: any stream order, timestamp jumps, wrong frame rates, side data."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from numpy.typing import NDArray
 BITS = 8
 WIDTH, HEIGHT = 12 * BITS, 64
 BLANK = 2**BITS - 1
-"""Number on the pictures of a stream that is not to be shown."""
+"""Number drawn on the frames of a stream that the reader must ignore."""
 
 
 @dataclass(frozen=True)
@@ -30,11 +30,11 @@ class Format:
     """How a video is stored.
 
     Attributes:
-        tick: seconds to which stamps are kept.
-        rate: pictures a second, in a format that knows no other times; 0 where each has its own.
-        ends: whether the file says how long the last picture stays.
-        least: pictures that there must be for FFmpeg to know the format.
-        sound: codec of the sound; none where there can be no other streams.
+        tick: Resolution of the timestamps in seconds.
+        rate: Frames per second of a format with a fixed rate; 0 if each frame has its own timestamp.
+        stores_last_duration: Whether the file stores the duration of the last frame.
+        min_frames: Number of frames that FFmpeg needs to detect the format.
+        audio_codec: Audio codec; empty if the format holds no other streams.
     """
 
     suffix: str
@@ -43,52 +43,52 @@ class Format:
     options: dict[str, str] = field(default_factory=dict)
     tick: float = 1e-3
     rate: int = 0
-    ends: bool = True
-    least: int = 1
-    sound: str = ""
+    stores_last_duration: bool = True
+    min_frames: int = 1
+    audio_codec: str = ""
 
 
 H264 = {"preset": "ultrafast", "crf": "20", "bf": "2", "b-pyramid": "none"}
 COVER = Format(".jpg", "mjpeg", "yuvj420p")
 FORMATS = {
-    "mp4": Format(".mp4", "libx264", options=H264, ends=False, sound="aac"),
-    "mp4-intra": Format(".mp4", "mjpeg", "yuvj420p", sound="aac"),
-    "mov": Format(".mov", "mpeg4", options={"qscale": "2"}, sound="aac"),
-    "mkv": Format(".mkv", "libx264", options=H264, sound="aac"),
+    "mp4": Format(".mp4", "libx264", options=H264, stores_last_duration=False, audio_codec="aac"),
+    "mp4-intra": Format(".mp4", "mjpeg", "yuvj420p", audio_codec="aac"),
+    "mov": Format(".mov", "mpeg4", options={"qscale": "2"}, audio_codec="aac"),
+    "mkv": Format(".mkv", "libx264", options=H264, audio_codec="aac"),
     "webm": Format(".webm", "libvpx-vp9", options={"deadline": "realtime", "cpu-used": "8"}),
-    "ts": Format(".ts", "libx264", options=H264, sound="aac", rate=25, least=4),
-    "ts-any": Format(".ts", "libx264", options=H264, sound="aac", ends=False, least=4),
-    "flv": Format(".flv", "libx264", options=H264, sound="aac", ends=False),
+    "ts": Format(".ts", "libx264", options=H264, audio_codec="aac", rate=25, min_frames=4),
+    "ts-any": Format(".ts", "libx264", options=H264, audio_codec="aac", stores_last_duration=False, min_frames=4),
+    "flv": Format(".flv", "libx264", options=H264, audio_codec="aac", stores_last_duration=False),
     "gif": Format(".gif", "gif", "rgb8", tick=1e-2),
-    "avi": Format(".avi", "libx264", options=H264, rate=25, sound="mp2"),
-    "avi-mpeg4": Format(".avi", "mpeg4", options={"bf": "2", "qscale": "2"}, rate=25, sound="mp2"),
-    "mpg": Format(".mpg", "mpeg2video", options={"bf": "2", "qscale": "2"}, rate=25, sound="mp2"),
+    "avi": Format(".avi", "libx264", options=H264, rate=25, audio_codec="mp2"),
+    "avi-mpeg4": Format(".avi", "mpeg4", options={"bf": "2", "qscale": "2"}, rate=25, audio_codec="mp2"),
+    "mpg": Format(".mpg", "mpeg2video", options={"bf": "2", "qscale": "2"}, rate=25, audio_codec="mp2"),
     "h264": Format(".h264", "libx264", options=H264, rate=24),
     "hevc": Format(".hevc", "libx265", options={"preset": "ultrafast", "x265-params": "log-level=none"}, rate=24),
-    "mjpeg": Format(".mjpeg", "mjpeg", "yuvj420p", rate=25, least=2),
+    "mjpeg": Format(".mjpeg", "mjpeg", "yuvj420p", rate=25, min_frames=2),
     "y4m": Format(".y4m", "rawvideo", rate=24),
     "mxf": Format(".mxf", "mpeg2video", options={"bf": "2", "qscale": "2"}, rate=25),
-    "nut": Format(".nut", "mpeg4", options={"qscale": "2"}, ends=False, sound="mp2"),
-    "asf": Format(".asf", "wmv2", ends=False, sound="mp2"),
+    "nut": Format(".nut", "mpeg4", options={"qscale": "2"}, stores_last_duration=False, audio_codec="mp2"),
+    "asf": Format(".asf", "wmv2", stores_last_duration=False, audio_codec="mp2"),
 }
 
 
-def numbered(number: int) -> NDArray[np.uint8]:
-    """A picture that survives any codec: its number in black and white bars, the lowest bit first."""
+def draw_number(number: int) -> NDArray[np.uint8]:
+    """Draw a number as black and white bars, lowest bit first, so that it survives any codec."""
     bits = number >> np.arange(BITS) & 1
     bars = np.repeat(bits * 255, WIDTH // BITS).astype(np.uint8)
     return np.broadcast_to(bars[None, :, None], (HEIGHT, WIDTH, 3)).copy()
 
 
-def number_of(image: NDArray[np.uint8]) -> int:
-    """Read the number of a picture."""
+def read_number(image: NDArray[np.uint8]) -> int:
+    """Read the number that `draw_number` drew."""
     bars = image.mean(axis=(0, 2)).reshape(BITS, -1)[:, 3:-3].mean(axis=1)
     return int((bars > 127) @ (1 << np.arange(BITS)))
 
 
-def film(
+def write_video(
     path: Path,
-    form: Format,
+    video_format: Format,
     steps: Sequence[int],
     *,
     offset: int = 0,
@@ -97,88 +97,94 @@ def film(
     after: Sequence[str] = (),
     first: int = 0,
 ) -> Path:
-    """Write pictures that are numbered from `first`.
+    """Write a video whose frames are numbered from `first`.
 
     Args:
-        path: of the file; its suffix becomes that of the format.
-        form: how to store it.
-        steps: milliseconds for which each picture stays, where the format leaves the choice.
-        offset: milliseconds at which the first one is shown.
-        rate: pictures a second that the file states, right or wrong.
-        before: kinds of streams, "sound", "video" and "cover", that come before it.
-        after: the same, behind it.
-        first: number of the first picture.
+        path: Path of the file; its suffix is replaced by that of the format.
+        video_format: How to store the video.
+        steps: Duration of each frame in milliseconds, unless the format has a fixed rate.
+        offset: Time of the first frame in milliseconds.
+        rate: Frame rate in the header, right or wrong.
+        before: Streams before the main video stream: "sound", "video" or "cover".
+        after: Streams after the main video stream.
+        first: Number of the first frame.
     """
-    path = path.with_suffix(form.suffix)
+    path = path.with_suffix(video_format.suffix)
     numbers = range(first, first + len(steps))
-    unit = 1000 // form.rate if form.rate else 1
-    stamps = offset // unit + np.cumsum([0, *([1] * len(steps) if form.rate else steps)])
+    unit = 1000 // video_format.rate if video_format.rate else 1
+    timestamps = offset // unit + np.cumsum([0, *([1] * len(steps) if video_format.rate else steps)])
     with av.open(str(path), "w") as file:
         tracks = []
         for kind in (*before, "main", *after):
             if kind == "sound":
-                tracks.append(_add_sound(file, form, offset, sum(steps)))
+                tracks.append(_add_audio(file, video_format, offset, sum(steps)))
             elif kind == "cover":
-                tracks.append(_add_pictures(file, COVER, [BLANK], [0, 1], rate, Disposition.attached_pic))
+                tracks.append(_add_video(file, COVER, [BLANK], [0, 1], rate, Disposition.attached_pic))
             elif kind == "video":
-                tracks.append(_add_pictures(file, form, [BLANK] * len(steps), stamps, rate, Disposition(0)))
+                tracks.append(_add_video(file, video_format, [BLANK] * len(steps), timestamps, rate, Disposition(0)))
             else:
-                tracks.append(_add_pictures(file, form, numbers, stamps, form.rate or rate, Disposition.default))
+                tracks.append(
+                    _add_video(file, video_format, numbers, timestamps, video_format.rate or rate, Disposition.default)
+                )
         for stream, frames in tracks:
             for frame in (*frames, None):
                 file.mux(stream.encode(frame))
     return path
 
 
-def _add_pictures(
+def _add_video(
     file: OutputContainer,
-    form: Format,
+    video_format: Format,
     numbers: Sequence[int],
-    stamps: Sequence[int],
+    timestamps: Sequence[int],
     rate: int,
     disposition: Disposition,
 ) -> tuple[VideoStream, list[VideoFrame]]:
-    stream = file.add_stream(form.codec, rate=rate, options=dict(form.options))
-    stream.width, stream.height, stream.pix_fmt = WIDTH, HEIGHT, form.pixel_format
-    stream.codec_context.time_base = Fraction(1, form.rate or 1000)
+    stream = file.add_stream(video_format.codec, rate=rate, options=dict(video_format.options))
+    stream.width, stream.height, stream.pix_fmt = WIDTH, HEIGHT, video_format.pixel_format
+    stream.codec_context.time_base = Fraction(1, video_format.rate or 1000)
     stream.codec_context.flags |= Flags.frame_duration
-    stream.disposition = disposition.value  # as PyAV 17 wants it
+    stream.disposition = disposition.value  # PyAV 17 needs an int
     frames = []
-    for number, (start, end) in zip(numbers, pairwise(stamps), strict=True):
-        frame = VideoFrame.from_ndarray(numbered(number), "rgb24").reformat(format=form.pixel_format, threads=1)
+    for number, (start, end) in zip(numbers, pairwise(timestamps), strict=True):
+        frame = VideoFrame.from_ndarray(draw_number(number), "rgb24").reformat(
+            format=video_format.pixel_format, threads=1
+        )
         frame.pts, frame.duration, frame.time_base = int(start), int(end - start), stream.codec_context.time_base
         frames.append(frame)
     return stream, frames
 
 
-def _add_sound(
-    file: OutputContainer, form: Format, offset: int, milliseconds: int
+def _add_audio(
+    file: OutputContainer, video_format: Format, offset: int, milliseconds: int
 ) -> tuple[AudioStream, list[AudioFrame]]:
-    rate, block = 48_000, 1152 if form.sound == "mp2" else 1024
-    stream = file.add_stream(form.sound, rate=rate, layout="mono")
-    kind = "s16" if form.sound == "mp2" else "fltp"
+    rate, block = 48_000, 1152 if video_format.audio_codec == "mp2" else 1024
+    stream = file.add_stream(video_format.audio_codec, rate=rate, layout="mono")
+    sample_format = "s16" if video_format.audio_codec == "mp2" else "fltp"
     frames = []
     for index in range(-(-milliseconds * rate // 1000 // block)):
-        frame = AudioFrame.from_ndarray(np.zeros((1, block), np.int16 if kind == "s16" else np.float32), kind, "mono")
+        frame = AudioFrame.from_ndarray(
+            np.zeros((1, block), np.int16 if sample_format == "s16" else np.float32), sample_format, "mono"
+        )
         frame.sample_rate, frame.pts = rate, offset * rate // 1000 + index * block
         frames.append(frame)
     return stream, frames
 
 
-def joined(path: Path, parts: Sequence[Path]) -> Path:
-    """Join files byte by byte, as recorders and broadcasts are."""
+def concatenate_files(path: Path, parts: Sequence[Path]) -> Path:
+    """Concatenate files byte by byte, as with recordings and broadcasts."""
     path.write_bytes(b"".join(part.read_bytes() for part in parts))
     return path
 
 
 def with_filter(path: Path, source: Path, bitstream_filter: str) -> Path:
-    """Copy a video without sound, its packets through a bitstream filter of FFmpeg's."""
+    """Copy a video without audio, its packets through a bitstream filter of FFmpeg's."""
     with av.open(str(source)) as file, av.open(str(path), "w") as copy:
         stream = file.streams.video[0]
         target = copy.add_stream_from_template(stream)
-        through = BitStreamFilterContext(bitstream_filter, stream, target)
+        filter_context = BitStreamFilterContext(bitstream_filter, stream, target)
         for packet in file.demux(stream):
-            for filtered in through.filter(packet if packet.size else None):
+            for filtered in filter_context.filter(packet if packet.size else None):
                 filtered.stream = target
                 copy.mux(filtered)
     return path

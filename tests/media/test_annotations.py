@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from encoded_videos import encode, moving
+from encoded_videos import encode, moving_images
 from numpy.typing import NDArray
 from PIL import Image
 
@@ -29,22 +29,22 @@ def areas(path: Path) -> list[int]:
     return [int(frame.mask().sum()) for frame in open_masks(path)]
 
 
-def cvat(folder: Path, shapes: str, facts: str, parent: str = "task") -> Path:
+def cvat(folder: Path, shapes: str, metadata: str, parent: str = "task") -> Path:
     size = f"<original_size><width>{WIDTH}</width><height>{HEIGHT}</height></original_size>"
     inside, beside = ("", size) if parent == "job" else (size, "")
     end = ">".join(f"</{part}" for part in reversed(parent.split("><")))
-    meta = f"<meta><{parent}>{facts}{inside}{end}>{beside}</meta>"
+    meta = f"<meta><{parent}>{metadata}{inside}{end}>{beside}</meta>"
     path = folder / "annotations.xml"
     path.write_text(f'<annotations>{meta}<track id="0" label="dog">{shapes}</track></annotations>')
     return path
 
 
-def box(frame: int, right: int, more: str = "") -> str:
-    return f'<box frame="{frame}" xtl="10" ytl="20" xbr="{right}" ybr="60" outside="0" {more}/>'
+def box(frame: int, right: int, attributes: str = "") -> str:
+    return f'<box frame="{frame}" xtl="10" ytl="20" xbr="{right}" ybr="60" outside="0" {attributes}/>'
 
 
 @pytest.mark.parametrize(
-    ("parent", "facts", "numbers"),
+    ("parent", "metadata", "frame_indices"),
     [
         ("task", "<size>3</size>", (0, 1, 2)),
         ("task", "<size>3</size><start_frame>10</start_frame><frame_filter>step=5</frame_filter>", (10, 15, 20)),
@@ -55,12 +55,12 @@ def box(frame: int, right: int, more: str = "") -> str:
     ],
 )
 def test_cvat_counts_frames_as_the_video_does(
-    tmp_path: Path, parent: str, facts: str, numbers: tuple[int, ...]
+    tmp_path: Path, parent: str, metadata: str, frame_indices: tuple[int, ...]
 ) -> None:
-    shapes = "".join(box(number, 20 + 10 * index) for index, number in enumerate(numbers))
-    path = cvat(tmp_path, shapes, facts, parent)
+    shapes = "".join(box(frame_index, 20 + 10 * index) for index, frame_index in enumerate(frame_indices))
+    path = cvat(tmp_path, shapes, metadata, parent)
     assert areas(path) == [400, 800, 1200]
-    assert [frame.name for frame in open_masks(path)] == [f"{number:05d}" for number in numbers]
+    assert [frame.name for frame in open_masks(path)] == [f"{frame_index:05d}" for frame_index in frame_indices]
 
 
 def test_cvat_shapes_may_be_round_and_rotated(tmp_path: Path) -> None:
@@ -74,7 +74,7 @@ def test_cvat_shapes_may_be_round_and_rotated(tmp_path: Path) -> None:
     assert (rows.min(), rows.max(), columns.min(), columns.max()) == (30, 49, 0, 39)
 
 
-def test_cvat_for_images(tmp_path: Path) -> None:
+def test_cvat_for_images_is_read_in_document_order(tmp_path: Path) -> None:
     shape = '<box xtl="10" ytl="20" xbr="{}" ybr="60"/>'
     images = "".join(
         f'<image id="{i}" name="a/f{9 - i}.jpg" width="{WIDTH}" height="{HEIGHT}">{shape.format(20 + 10 * i)}</image>'
@@ -84,7 +84,7 @@ def test_cvat_for_images(tmp_path: Path) -> None:
     assert [(frame.name, frame.mask().sum()) for frame in open_masks(tmp_path / "a.xml")] == [("f9", 400), ("f8", 800)]
 
 
-def test_shapes_without_an_area_are_named(tmp_path: Path) -> None:
+def test_shapes_without_an_area_are_reported(tmp_path: Path) -> None:
     line = '<polyline frame="0" points="1,1;20,20" outside="0"/>'
     with pytest.warns(UserWarning, match="ignores 1 polyline, which have no area"):
         assert areas(cvat(tmp_path, line + box(0, 20), "<size>1</size>")) == [400]
@@ -115,15 +115,15 @@ def test_frames_of_coco_are_in_the_order_of_the_list(tmp_path: Path) -> None:
     assert [frame.name for frame in open_masks(tmp_path / "result.json")] == ["frame_0", "frame_1", "frame_2"]
 
 
-@pytest.mark.parametrize("with_pictures", [False, True])
-@pytest.mark.parametrize("kind", ["coco", "cvat"])
-def test_exports_are_read_as_they_are_downloaded(tmp_path: Path, kind: str, with_pictures: bool) -> None:
+@pytest.mark.parametrize("has_images", [False, True])
+@pytest.mark.parametrize("format_name", ["coco", "cvat"])
+def test_exports_are_read_as_they_are_downloaded(tmp_path: Path, format_name: str, has_images: bool) -> None:
     with zipfile.ZipFile(tmp_path / "export.zip", "w") as archive:
-        if kind == "coco":
+        if format_name == "coco":
             archive.writestr("annotations/instances_default.json", coco(["frame_000000.PNG"], segmentation=BOX))
         else:
             archive.writestr("annotations.xml", cvat(tmp_path, box(0, 70), "<size>1</size>").read_bytes())
-        if with_pictures:
+        if has_images:
             archive.writestr("images/frame_000000.PNG", encode_image(np.full((HEIGHT, WIDTH, 3), 99, np.uint8)))
         archive.extractall(tmp_path / "unpacked")
     assert areas(tmp_path / "export.zip") == areas(tmp_path / "unpacked") == [2400]
@@ -133,7 +133,7 @@ def region(kind: str, **value: Any) -> dict[str, Any]:
     return {"id": kind, "type": kind, "original_width": 200, "original_height": 100, "value": value}
 
 
-def test_label_studio_shapes(tmp_path: Path) -> None:
+def test_label_studio_shapes_become_objects(tmp_path: Path) -> None:
     """Lengths are in percent, and a rectangle rotates around its corner."""
     regions = [
         region("rectanglelabels", x=50, y=10, width=10, height=20, rotation=90, rectanglelabels=["dog"]),
@@ -152,7 +152,7 @@ def test_label_studio_shapes(tmp_path: Path) -> None:
     assert (frame.labels == 1).sum() == pytest.approx(400 + np.pi * 100, rel=0.02)
 
 
-def test_label_studio_comes_back(tmp_path: Path) -> None:
+def test_label_studio_export_reads_back_unchanged(tmp_path: Path) -> None:
     (tmp_path / "masks").mkdir()
     mask = np.zeros((HEIGHT, WIDTH), np.uint8)
     mask[20:60, 40:100] = 255
@@ -175,7 +175,7 @@ def colored(colors: list[tuple[int, int, int]]) -> NDArray[np.uint8]:
     "colors", [[(255, 0, 0), (0, 255, 0), (0, 0, 255)], [(128, 0, 0), (0, 128, 0), (128, 128, 0)], [(64, 0, 0)]]
 )
 def test_colors_are_objects(tmp_path: Path, suffix: str, colors: list[tuple[int, int, int]]) -> None:
-    """The dark ones, too; those of the DAVIS palette have its numbers."""
+    """Dark colors too; colors of the DAVIS palette get their palette index as object ID."""
     image = colored(colors)
     path = tmp_path / "colors"
     if suffix == ".mp4":
@@ -193,7 +193,7 @@ def test_colors_are_objects(tmp_path: Path, suffix: str, colors: list[tuple[int,
 
 @pytest.mark.parametrize("ids", [[1, 2, 3], [24001, 26001, 26002]])
 def test_gray_values_are_objects(tmp_path: Path, ids: list[int]) -> None:
-    """Numbered from 1, or as Cityscapes and KITTI MOTS number them, in 16 bits."""
+    """The values count from 1, or are 16-bit IDs as in Cityscapes and KITTI MOTS."""
     labels = np.zeros((40, 60), np.uint8)
     for object_id in (1, 2, 3):
         labels[5:30, 15 * object_id : 15 * object_id + 10] = object_id
@@ -217,7 +217,7 @@ def test_colors_on_a_transparent_background_are_objects(tmp_path: Path) -> None:
     assert [int((frame.labels == object_id).sum()) for object_id in (1, 2)] == [1200, 1200]
 
 
-def test_pictures_are_no_masks(tmp_path: Path) -> None:
+def test_photographs_are_refused_as_masks(tmp_path: Path) -> None:
     noise = np.random.default_rng(1).integers(0, 255, (12, 20, 3), np.uint8)
     (tmp_path / "photos").mkdir()
     write_image(tmp_path / "photos" / "0.png", np.kron(noise, np.ones((8, 8, 1), np.uint8)))
@@ -226,47 +226,47 @@ def test_pictures_are_no_masks(tmp_path: Path) -> None:
         list(open_masks(tmp_path / "photos"))
 
 
-@pytest.mark.parametrize(("names", "first"), [((0, 2, 4), 0), ((2, 4, 6), 1)])
-def test_masks_of_some_frames(tmp_path: Path, names: tuple[int, ...], first: int) -> None:
-    """The frame before a gap lasts longer; ffmpeg counts images from 1, as the last name tells here."""
-    clip = encode(tmp_path / "clip.mp4", moving(6, WIDTH, HEIGHT), fps=10)
+@pytest.mark.parametrize(("names", "first_index"), [((0, 2, 4), 0), ((2, 4, 6), 1)])
+def test_masks_of_some_frames_are_matched_by_name(tmp_path: Path, names: tuple[int, ...], first_index: int) -> None:
+    """Names may count from 1, as ffmpeg's do; the last name shows whether they do."""
+    clip = encode(tmp_path / "clip.mp4", moving_images(6, WIDTH, HEIGHT), fps=10)
     (tmp_path / "masks").mkdir()
     for name in names:
         write_image(tmp_path / "masks" / f"{name:05d}.png", np.full((HEIGHT, WIDTH), 255, np.uint8))
     with pytest.warns(UserWarning, match="masks of 3 of 6 frames"):
         summary = convert_masks(tmp_path / "masks", tmp_path / "out", formats=["cutouts"], video=clip)
     assert summary.frames == 3
-    written = sorted(file.stem for file in (tmp_path / "out").iterdir())
-    assert written == [f"{index:05d}" for index in range(first, 6, 2)]
+    written_names = sorted(file.stem for file in (tmp_path / "out").iterdir())
+    assert written_names == [f"{index:05d}" for index in range(first_index, 6, 2)]
 
 
 @pytest.mark.parametrize("ending", ["_480p", "_mask1", "_gtFine_labelIds"])
 def test_names_of_masks_may_have_other_numbers(tmp_path: Path, ending: str) -> None:
     for index in range(4):
-        write_image(tmp_path / "frames" / f"a_000007_{index:06d}_leftImg8bit.png", moving(1, WIDTH, HEIGHT)[0])
+        write_image(tmp_path / "frames" / f"a_000007_{index:06d}_leftImg8bit.png", moving_images(1, WIDTH, HEIGHT)[0])
     for index in (1, 3):
         write_image(tmp_path / "masks" / f"a_000007_{index:06d}{ending}.png", np.full((HEIGHT, WIDTH), 255, np.uint8))
     with pytest.warns(UserWarning, match="masks of 2 of 4 frames"):
         convert_masks(tmp_path / "masks", tmp_path / "out", formats=["masks"], video=tmp_path / "frames")
-    written = sorted(file.stem for file in (tmp_path / "out").iterdir())
-    assert written == ["a_000007_000001_leftImg8bit", "a_000007_000003_leftImg8bit"]
+    written_names = sorted(file.stem for file in (tmp_path / "out").iterdir())
+    assert written_names == ["a_000007_000001_leftImg8bit", "a_000007_000003_leftImg8bit"]
 
 
 def test_several_masks_of_a_frame_are_its_objects(tmp_path: Path) -> None:
-    clip = encode(tmp_path / "clip.mp4", moving(3, WIDTH, HEIGHT))
-    for index, number in product(range(3), (1, 2)):
+    clip = encode(tmp_path / "clip.mp4", moving_images(3, WIDTH, HEIGHT))
+    for index, object_id in product(range(3), (1, 2)):
         mask = np.zeros((HEIGHT, WIDTH), np.uint8)
-        mask[:, 20 * number : 20 * number + 10 + index] = 255
-        write_image(tmp_path / "masks" / f"img_{index:03d}_{number:03d}.png", mask)
+        mask[:, 20 * object_id : 20 * object_id + 10 + index] = 255
+        write_image(tmp_path / "masks" / f"img_{index:03d}_{object_id:03d}.png", mask)
     convert_masks(tmp_path / "masks", tmp_path / "out", formats=["palette"], video=clip)
     for index, frame in enumerate(open_masks(tmp_path / "out")):
-        assert [int((frame.labels == number).sum()) for number in (1, 2)] == [HEIGHT * (10 + index)] * 2
+        assert [int((frame.labels == object_id).sum()) for object_id in (1, 2)] == [HEIGHT * (10 + index)] * 2
     with pytest.warns(UserWarning, match="each image is read as a frame"):
         convert_masks(tmp_path / "masks", tmp_path / "masks.mp4")
 
 
 def test_masks_of_another_size_are_scaled(tmp_path: Path) -> None:
-    clip = encode(tmp_path / "clip.mp4", moving(2, WIDTH, HEIGHT))
+    clip = encode(tmp_path / "clip.mp4", moving_images(2, WIDTH, HEIGHT))
     (tmp_path / "masks").mkdir()
     for index in range(2):
         mask = np.zeros((HEIGHT // 2, WIDTH // 2), np.uint8)
@@ -277,7 +277,7 @@ def test_masks_of_another_size_are_scaled(tmp_path: Path) -> None:
     assert areas(tmp_path / "out") == [2400, 2400]
 
 
-def test_gray_masks_need_no_note(tmp_path: Path) -> None:
+def test_gray_masks_are_read_without_a_warning(tmp_path: Path) -> None:
     (tmp_path / "masks").mkdir()
     for index, suffix in product(range(2), (".png",)):
         write_image(tmp_path / "masks" / f"{index}{suffix}", np.dstack([colored([(255, 255, 255)])[..., 0]] * 3))
@@ -286,6 +286,6 @@ def test_gray_masks_need_no_note(tmp_path: Path) -> None:
         assert [frame.labels for frame in open_masks(tmp_path / "masks")] == [None, None]
 
 
-def test_a_video_of_a_scene_is_no_mask() -> None:
+def test_a_video_of_a_scene_is_refused_as_masks() -> None:
     with pytest.raises(InputError, match=r"contains photographs, not masks \(no areas of one color\)"):
         open_masks(Path(__file__).parents[2] / "examples" / "clip.mp4")

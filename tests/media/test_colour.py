@@ -1,4 +1,4 @@
-"""Colours of videos as they are read: the matrix that is stated or meant, and HDR toned down to SDR."""
+"""Colors of decoded videos: the tagged or assumed matrix, and tone mapping from HDR to SDR."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from encoded_videos import assert_close, encode, quadrants
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
-from real_videos import FORMATS, film, with_filter
+from real_videos import FORMATS, with_filter, write_video
 
 from isomer.media import open_frames
 from isomer.media.images.color import ColorSpace, light_curve, to_sdr
@@ -22,11 +22,11 @@ from isomer.media.images.color import ColorSpace, light_curve, to_sdr
 PQ, HLG = 16, 18
 
 
-def first(path: Path) -> NDArray[np.uint8]:
+def first_image(path: Path) -> NDArray[np.uint8]:
     return next(iter(open_frames(path))).image
 
 
-def untagged(path: Path, image: NDArray[np.uint8], matrix: str) -> Path:
+def encode_untagged(path: Path, image: NDArray[np.uint8], matrix: str) -> Path:
     return encode(path, [image], options={"crf": "4"}, reformat={"dst_colorspace": matrix})
 
 
@@ -34,14 +34,12 @@ def untagged(path: Path, image: NDArray[np.uint8], matrix: str) -> Path:
     ("size", "matrix"),
     [((640, 480), "ITU601"), ((720, 576), "ITU601"), ((1280, 720), "ITU709"), ((720, 1280), "ITU709")],
 )
-def test_a_matrix_that_is_not_stated_is_that_which_players_take(
-    tmp_path: Path, size: tuple[int, int], matrix: str
-) -> None:
+def test_an_untagged_video_gets_the_matrix_that_players_use(tmp_path: Path, size: tuple[int, int], matrix: str) -> None:
     image = quadrants(*size)
-    path = untagged(tmp_path / "a.mp4", image, matrix)
+    path = encode_untagged(tmp_path / "a.mp4", image, matrix)
     with av.open(str(path)) as file:
         assert file.streams.video[0].codec_context.colorspace == 2
-    assert_close(first(path), image, tolerance=3)
+    assert_close(first_image(path), image, tolerance=3)
 
 
 # Luma of red, green and blue; ITU-T H.273, table 4
@@ -55,30 +53,30 @@ WEIGHTS = {
 }
 
 
-@pytest.mark.parametrize("number", range(16))
-def test_any_matrix_is_read_and_a_common_one_is_that_which_is_stated(tmp_path: Path, number: int) -> None:
-    source = untagged(tmp_path / "a.mp4", np.full((64, 96, 3), (200, 60, 40), np.uint8), "ITU709")
-    path = with_filter(tmp_path / "b.mp4", source, f"h264_metadata=matrix_coefficients={number}")
-    colour = first(path)[32, 48]
-    if number in WEIGHTS:
+@pytest.mark.parametrize("matrix_code", range(16))
+def test_every_matrix_tag_is_read_and_common_ones_are_applied(tmp_path: Path, matrix_code: int) -> None:
+    source = encode_untagged(tmp_path / "a.mp4", np.full((64, 96, 3), (200, 60, 40), np.uint8), "ITU709")
+    path = with_filter(tmp_path / "b.mp4", source, f"h264_metadata=matrix_coefficients={matrix_code}")
+    color = first_image(path)[32, 48]
+    if matrix_code in WEIGHTS:
         with av.open(str(path)) as file:
             luma, blue, red = (np.frombuffer(plane, np.uint8)[0] for plane in next(file.decode(video=0)).planes)
-        of_red, of_green, of_blue = WEIGHTS[number]
+        red_weight, green_weight, blue_weight = WEIGHTS[matrix_code]
         y, b, r = (luma - 16) / 219, (float(blue) - 128) / 112, (float(red) - 128) / 112
-        expected = [y + r * (1 - of_red), 0, y + b * (1 - of_blue)]
-        expected[1] = (y - of_red * expected[0] - of_blue * expected[2]) / of_green
-        assert np.abs(colour - 255 * np.array(expected)).max() <= 3
+        expected = [y + r * (1 - red_weight), 0, y + b * (1 - blue_weight)]
+        expected[1] = (y - red_weight * expected[0] - blue_weight * expected[2]) / green_weight
+        assert np.abs(color - 255 * np.array(expected)).max() <= 3
 
 
-@pytest.mark.parametrize("number", [9, 10, 11, 12, 17])
-def test_rare_transfers_and_primaries_are_read(tmp_path: Path, number: int) -> None:
-    source = film(tmp_path / "a", FORMATS["mp4"], [40] * 3)
-    tags = f"h264_metadata=transfer_characteristics={number}:colour_primaries={number}"
+@pytest.mark.parametrize("tag_code", [9, 10, 11, 12, 17])
+def test_rare_transfers_and_primaries_are_read(tmp_path: Path, tag_code: int) -> None:
+    source = write_video(tmp_path / "a", FORMATS["mp4"], [40] * 3)
+    tags = f"h264_metadata=transfer_characteristics={tag_code}:colour_primaries={tag_code}"
     assert len(list(open_frames(with_filter(tmp_path / "b.mp4", source, tags)))) == 3
 
 
 def hdr_code(nits: NDArray[np.float64], transfer: int) -> NDArray[np.float64]:
-    """Code in [0, 1] of light; the inverses in BT.2100, tables 4 and 5, of what is tested."""
+    """Convert nits to signal values in [0, 1]: the inverse of the tested curves (BT.2100, tables 4 and 5)."""
     if transfer == PQ:
         m1, m2, c1, c2, c3 = 0.1593017578125, 78.84375, 0.8359375, 18.8515625, 18.6875
         power = (nits / 10_000) ** m1
@@ -94,7 +92,7 @@ TO_BT2020 = np.array([[0.6274, 0.3293, 0.0433], [0.0691, 0.9195, 0.0114], [0.016
 
 
 def hdr_video(path: Path, image: NDArray[np.uint8], transfer: int, nits: float) -> Path:
-    """An SDR image, shown with a white of so many nits, as HDR of 10 bits."""
+    """Write an SDR image as 10-bit HDR video, with white at `nits`."""
     light = nits * (image / 255) ** 2.4 @ TO_BT2020.T
     code = np.rint(65535 * hdr_code(light, transfer)).astype(np.uint16)
     with av.open(str(path), "w") as file:
@@ -112,19 +110,19 @@ def hdr_video(path: Path, image: NDArray[np.uint8], transfer: int, nits: float) 
 
 
 @pytest.mark.parametrize("transfer", [PQ, HLG])
-def test_hdr_shows_what_sdr_shows_but_for_highlights(tmp_path: Path, transfer: int) -> None:
+def test_hdr_matches_sdr_except_in_highlights(tmp_path: Path, transfer: int) -> None:
     dim = quadrants(96, 64) * 0.8  # dimmer than the knee
     path = hdr_video(tmp_path / "a.mkv", dim, transfer, 100)
-    assert_close(first(path), np.rint(dim).astype(np.uint8), tolerance=6)
+    assert_close(first_image(path), np.rint(dim).astype(np.uint8), tolerance=6)
     bright = np.clip(quadrants(96, 64) * 1.3, 0, 255).astype(np.uint8)
-    shown = first(hdr_video(tmp_path / "b.mkv", bright, transfer, 100)).astype(int)
-    assert abs(shown.std() / bright.std() - 1) < 0.1
-    saturations = [np.ptp(picture.astype(int), axis=2).mean() for picture in (shown, bright)]
+    sdr = first_image(hdr_video(tmp_path / "b.mkv", bright, transfer, 100)).astype(int)
+    assert abs(sdr.std() / bright.std() - 1) < 0.1
+    saturations = [np.ptp(image.astype(int), axis=2).mean() for image in (sdr, bright)]
     assert abs(saturations[0] / saturations[1] - 1) < 0.1
 
 
 @pytest.mark.parametrize("transfer", [PQ, HLG])
-def test_light_is_that_of_the_standard(transfer: int) -> None:
+def test_light_curves_match_bt2100(transfer: int) -> None:
     light = light_curve(transfer)
     nits = np.geomspace(0.01, 1000, 50)
     codes = np.rint(65535 * hdr_code(nits, transfer)).astype(int)
@@ -132,18 +130,18 @@ def test_light_is_that_of_the_standard(transfer: int) -> None:
 
 
 @pytest.mark.parametrize("transfer", [PQ, HLG])
-def test_brighter_is_never_shown_darker(transfer: int) -> None:
+def test_tone_mapping_is_monotonic(transfer: int) -> None:
     ramp = np.repeat(np.arange(0, 65536, 64, dtype=np.uint16)[None, :, None], 3, axis=2)
-    shown = to_sdr(ramp, ColorSpace(9, transfer, 9))[0]
-    assert (np.diff(shown.astype(int), axis=0) >= 0).all()
-    assert np.ptp(shown, axis=1).max() <= 1  # gray stays gray
-    assert shown[0, 0] == 0
-    assert shown[-1, 0] == 255
+    sdr = to_sdr(ramp, ColorSpace(9, transfer, 9))[0]
+    assert (np.diff(sdr.astype(int), axis=0) >= 0).all()
+    assert np.ptp(sdr, axis=1).max() <= 1  # gray stays gray
+    assert sdr[0, 0] == 0
+    assert sdr[-1, 0] == 255
 
 
 @settings(max_examples=50, deadline=None)
 @given(st.sampled_from([PQ, HLG]), st.tuples(*[st.integers(0, 65535)] * 3))
-def test_a_colour_is_toned_down_by_the_formula(transfer: int, code: tuple[int, int, int]) -> None:
+def test_tone_mapping_matches_the_mobius_formula(transfer: int, code: tuple[int, int, int]) -> None:
     light = light_curve(transfer)
     linear = np.linalg.inv(TO_BT2020) @ light[list(code)]
     brightest = max(linear)
@@ -164,7 +162,7 @@ def has_zscale() -> bool:
 
 @pytest.mark.skipif(not has_zscale(), reason="no ffmpeg command with zscale")
 @pytest.mark.parametrize("transfer", [PQ, HLG])
-def test_hdr_is_toned_down_as_by_ffmpeg(tmp_path: Path, transfer: int) -> None:
+def test_tone_mapping_matches_ffmpeg(tmp_path: Path, transfer: int) -> None:
     rng = np.random.default_rng(0)
     image = np.kron(rng.integers(0, 256, (4, 6, 3)), np.ones((16, 16, 1))).astype(np.uint8)
     path = hdr_video(tmp_path / "a.mkv", image, transfer, 400)
@@ -181,6 +179,6 @@ def test_hdr_is_toned_down_as_by_ffmpeg(tmp_path: Path, transfer: int) -> None:
         "rawvideo",
         "-",
     ]
-    shown = subprocess.run(command, capture_output=True, check=True).stdout
-    expected = np.frombuffer(shown, np.uint8).reshape(-1, 64, 96, 3)[0].astype(int)
-    assert np.abs(first(path) - expected).mean() < 4
+    stdout = subprocess.run(command, capture_output=True, check=True).stdout
+    expected = np.frombuffer(stdout, np.uint8).reshape(-1, 64, 96, 3)[0].astype(int)
+    assert np.abs(first_image(path) - expected).mean() < 4

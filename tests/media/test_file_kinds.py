@@ -11,7 +11,7 @@ import av
 import cv2
 import numpy as np
 import pytest
-from encoded_videos import encode, moving
+from encoded_videos import encode, moving_images
 from numpy.typing import NDArray
 from PIL import Image
 
@@ -24,7 +24,7 @@ QUARTERS = np.zeros((60, 90, 3), np.uint8)
 QUARTERS[:30, :45], QUARTERS[:30, 45:], QUARTERS[30:, :45] = (220, 40, 40), (40, 200, 60), (40, 60, 220)
 
 
-def encoded(codec: str, pixel_format: str) -> bytes:
+def encode_quarters(codec: str, pixel_format: str) -> bytes:
     """Return an image as FFmpeg's encoder of the format writes it."""
     encoder = av.CodecContext.create(codec, "w")
     encoder.height, encoder.width = QUARTERS.shape[:2]
@@ -47,7 +47,7 @@ def encoded(codec: str, pixel_format: str) -> bytes:
 )
 def test_a_folder_may_have_images_of_any_format(tmp_path: Path, codec: str, pixel_format: str, suffix: str) -> None:
     for number in (86_400, 86_401):
-        (tmp_path / f"shot_{number}{suffix}").write_bytes(encoded(codec, pixel_format))
+        (tmp_path / f"shot_{number}{suffix}").write_bytes(encode_quarters(codec, pixel_format))
     (tmp_path / "notes.txt").write_text("none")
     frames = list(open_frames(tmp_path))
     assert [frame.name for frame in frames] == ["shot_86400", "shot_86401"]
@@ -55,7 +55,7 @@ def test_a_folder_may_have_images_of_any_format(tmp_path: Path, codec: str, pixe
         assert np.abs(frame.image.astype(int) - QUARTERS).max() <= 3
 
 
-def test_light_of_exr_is_shown_as_srgb(tmp_path: Path) -> None:
+def test_linear_exr_is_converted_to_srgb(tmp_path: Path) -> None:
     """A fifth of white is middle gray."""
     encoder = av.CodecContext.create("exr", "w")
     encoder.width, encoder.height, encoder.pix_fmt, encoder.time_base = 16, 8, "gbrpf32le", Fraction(1, 25)
@@ -74,13 +74,13 @@ def full_box(kind: bytes, version: int, *parts: bytes) -> bytes:
 
 
 def heic(image: NDArray[np.uint8], side: int, quarter_turns: int = 0) -> bytes:
-    """Return a photo as telephones store it: a grid of HEVC tiles, item 1, and the tiles (ISO/IEC 23008-12)."""
+    """Return a photo as phones store it: a grid of HEVC tiles, item 1, and the tiles (ISO/IEC 23008-12)."""
     height, width = image.shape[:2]
     rows, columns = -(-height // side), -(-width // side)
     padded = np.pad(image, ((0, rows * side - height), (0, columns * side - width), (0, 0)), mode="edge")
     tiles = [padded[y * side :, x * side :][:side, :side] for y in range(rows) for x in range(columns)]
-    film = io.BytesIO()
-    with av.open(film, "w", format="mp4") as file:
+    buffer = io.BytesIO()
+    with av.open(buffer, "w", format="mp4") as file:
         stream = file.add_stream("libx265", rate=1, options={"x265-params": "log-level=error:keyint=1:qp=10"})
         stream.width = stream.height = side
         stream.pix_fmt, stream.codec_context.codec_tag = "yuv420p", "hvc1"
@@ -88,8 +88,8 @@ def heic(image: NDArray[np.uint8], side: int, quarter_turns: int = 0) -> bytes:
             picture = av.VideoFrame.from_ndarray(np.ascontiguousarray(tile), "rgb24")
             file.mux(stream.encode(picture.reformat(format="yuv420p")))
         file.mux(stream.encode(None))
-    film.seek(0)
-    with av.open(film) as file:
+    buffer.seek(0)
+    with av.open(buffer) as file:
         setup = file.streams.video[0].codec_context.extradata
         packets = [bytes(packet) for packet in file.demux(video=0) if packet.size]
     items = range(2, len(packets) + 2)
@@ -102,16 +102,16 @@ def heic(image: NDArray[np.uint8], side: int, quarter_turns: int = 0) -> bytes:
     count = len(packets)
 
     def meta(start: int) -> bytes:
-        places = [struct.pack(">HHHHII", 1, 1, 0, 1, 0, len(grid))]
+        locations = [struct.pack(">HHHHII", 1, 1, 0, 1, 0, len(grid))]
         for item, packet in zip(items, packets, strict=True):
-            places.append(struct.pack(">HHHHII", item, 0, 0, 1, start, len(packet)))
+            locations.append(struct.pack(">HHHHII", item, 0, 0, 1, start, len(packet)))
             start += len(packet)
         return full_box(
             b"meta",
             0,
             full_box(b"hdlr", 0, struct.pack(">I4s13s", 0, b"pict", b"")),
             full_box(b"pitm", 0, struct.pack(">H", 1)),
-            full_box(b"iloc", 1, struct.pack(">BBH", 0x44, 0, count + 1), *places),
+            full_box(b"iloc", 1, struct.pack(">BBH", 0x44, 0, count + 1), *locations),
             full_box(b"iinf", 0, struct.pack(">H", count + 1), *names),
             full_box(b"iref", 0, box(b"dimg", struct.pack(f">HH{count}H", 1, count, *items))),
             box(b"iprp", properties, full_box(b"ipma", 0, struct.pack(">I", count + 1), *owners)),
@@ -133,13 +133,13 @@ def test_a_photo_in_tiles_is_read_whole(tmp_path: Path, quarter_turns: int) -> N
 
 
 def test_animated_images_are_videos(tmp_path: Path) -> None:
-    images = [Image.fromarray(image) for image in moving(3)]
+    images = [Image.fromarray(image) for image in moving_images(3)]
     for name in ("a.gif", "a.png", "a.webp"):
         images[0].save(tmp_path / name, save_all=True, append_images=images[1:], duration=100)
         assert is_video(tmp_path / name)
         assert not is_still_image(tmp_path / name)
         assert len(list(open_frames(tmp_path / name))) == 3
-    (tmp_path / "b.png").write_bytes(encode_image(moving(1)[0]))
+    (tmp_path / "b.png").write_bytes(encode_image(moving_images(1)[0]))
     assert is_still_image(tmp_path / "b.png")
 
 
@@ -147,7 +147,7 @@ def test_animated_images_are_videos(tmp_path: Path) -> None:
 def test_an_animated_webp_has_the_frames_that_pillow_decodes(tmp_path: Path, options: dict[str, bool]) -> None:
     """Parts of the frame that do not change are not stored again, and alpha blends images with earlier ones."""
     images = []
-    for index, image in enumerate(moving(5)):
+    for index, image in enumerate(moving_images(5)):
         alpha = np.zeros(image.shape[:2], np.uint8)
         alpha[10:40, 10 * index : 10 * index + 40] = (255, 128)[index % 2]
         images.append(Image.fromarray(np.dstack((image, alpha))))
@@ -167,8 +167,8 @@ def test_an_animated_webp_has_the_frames_that_pillow_decodes(tmp_path: Path, opt
     assert len(list(open_frames(tmp_path / "cut.webp"))) == 4
 
 
-def test_a_video_is_one_by_its_content(tmp_path: Path) -> None:
-    encode(tmp_path / "a.mkv", moving(3)).rename(tmp_path / "recording.0001")
+def test_a_video_is_detected_by_its_content(tmp_path: Path) -> None:
+    encode(tmp_path / "a.mkv", moving_images(3)).rename(tmp_path / "recording.0001")
     assert is_video(tmp_path / "recording.0001")
     assert is_video(tmp_path / "damaged.MOD")
     with av.open(str(tmp_path / "sound.mka"), "w", format="matroska") as file:
@@ -201,27 +201,27 @@ def insert_cropping(path: Path) -> None:
 
 
 def test_cropping_of_the_container_is_applied(tmp_path: Path) -> None:
-    path = encode(tmp_path / "a.mkv", moving(2), codec="ffv1", pixel_format="bgr0", options={})
+    path = encode(tmp_path / "a.mkv", moving_images(2), codec="ffv1", pixel_format="bgr0", options={})
     insert_cropping(path)
     source = open_frames(path)
     assert source.size == (90, 40)
-    for frame, image in zip(source, moving(2), strict=True):
+    for frame, image in zip(source, moving_images(2), strict=True):
         assert np.array_equal(frame.image, image[8:48, 4:94])
 
 
-def test_raw_streams_have_the_rate_that_is_given(tmp_path: Path) -> None:
-    path = encode(tmp_path / "a.h264", moving(4))
+def test_raw_streams_get_the_requested_frame_rate(tmp_path: Path) -> None:
+    path = encode(tmp_path / "a.h264", moving_images(4))
     assert [frame.time for frame in open_frames(path, fps=Fraction(10))] == pytest.approx([0, 0.1, 0.2, 0.3])
     assert open_frames(path, fps=Fraction(10)).fps == 10
 
 
 @pytest.mark.parametrize("rate", ["60000/1001", "24000/1001", "60", "25"])
 def test_a_rate_of_matroska_is_exact(tmp_path: Path, rate: str) -> None:
-    path = encode(tmp_path / "a.mkv", moving(6), fps=Fraction(rate))
+    path = encode(tmp_path / "a.mkv", moving_images(6), fps=Fraction(rate))
     assert open_frames(path).fps == Fraction(rate)
 
 
 def test_the_rate_of_a_video_cannot_change(tmp_path: Path) -> None:
-    path = encode(tmp_path / "a.mkv", moving(2))
+    path = encode(tmp_path / "a.mkv", moving_images(2))
     with pytest.warns(ArgumentWarning, match="fps: has no effect on a.mkv, which has 25 frames/s"):
         assert open_frames(path, fps=10).fps == 25

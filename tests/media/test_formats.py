@@ -11,7 +11,7 @@ import av
 import cv2
 import numpy as np
 import pytest
-from encoded_videos import encode, moving
+from encoded_videos import encode, moving_images
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import array_shapes, arrays
@@ -39,9 +39,11 @@ def scene(index: int) -> NDArray[np.uint8]:
     return labels
 
 
-def written(folder: Path, kind: str, fps: int = 25) -> Path:
-    source = open_frames(encode(folder / "clip.mkv", moving(COUNT, WIDTH, HEIGHT), codec="ffv1", options={}, fps=fps))
-    with open_output(OUTPUT_FORMATS[kind], OUTPUT_FORMATS[kind].default_path(source), source) as writer:
+def write_scene(folder: Path, format_name: str, fps: int = 25) -> Path:
+    source = open_frames(
+        encode(folder / "clip.mkv", moving_images(COUNT, WIDTH, HEIGHT), codec="ffv1", options={}, fps=fps)
+    )
+    with open_output(OUTPUT_FORMATS[format_name], OUTPUT_FORMATS[format_name].default_path(source), source) as writer:
         for frame in source:
             labels = scene(frame.index)
             writer.write(SegmentedFrame.from_frame(frame, (labels != 0).astype(np.float32), labels))
@@ -65,14 +67,14 @@ def test_counts_of_any_length_survive(counts: list[int]) -> None:
 
 
 @pytest.mark.parametrize("counts", ["", "a", "é1", [1, -1, 36], [35], [2**70], "o" * 40])
-def test_run_lengths_that_make_no_mask_are_refused(counts: str | list[int]) -> None:
+def test_invalid_run_lengths_are_refused(counts: str | list[int]) -> None:
     with pytest.raises((ValueError, OverflowError)):
         decode_rle((6, 6), counts)
 
 
 @settings(deadline=None)
 @given(MASKS)
-def test_exact_polygons_are_the_mask_to_us_and_to_pycocotools(mask: NDArray[np.uint8]) -> None:
+def test_exact_polygons_reproduce_the_mask_also_in_pycocotools(mask: NDArray[np.uint8]) -> None:
     polygons = mask_to_polygons(mask, tolerance=0)
     assert np.array_equal(polygons_to_mask(polygons, mask.shape), mask)
     assert len(polygons) == cv2.connectedComponents(mask, connectivity=4)[0] - 1
@@ -81,26 +83,26 @@ def test_exact_polygons_are_the_mask_to_us_and_to_pycocotools(mask: NDArray[np.u
         assert np.array_equal(coco_masks.decode(filled), mask)
 
 
-def test_polygons_leave_the_outline_by_a_pixel_at_most() -> None:
+def test_polygons_are_within_a_pixel_of_the_outline() -> None:
     mask = np.zeros((200, 300), np.uint8)
     cv2.circle(mask, (150, 100), 80, 1, -1)
     cv2.circle(mask, (160, 90), 30, 0, -1)
     (polygon,) = mask_to_polygons(mask)
     assert len(polygon) < 80
-    wrong = polygons_to_mask([polygon], mask.shape) != mask
-    near = cv2.morphologyEx(mask, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
-    assert not (wrong & ~near).any()
+    mismatch = polygons_to_mask([polygon], mask.shape) != mask
+    outline = cv2.morphologyEx(mask, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
+    assert not (mismatch & ~outline).any()
 
 
-def test_a_triangle_is_filled_as_its_area_says() -> None:
+def test_a_filled_triangle_has_its_geometric_area() -> None:
     triangle = np.array([(10.3, 20.7), (190.2, 40.1), (60.9, 180.5)])
     (x0, y0), (x1, y1), (x2, y2) = triangle
     area = abs((x1 - x0) * (y2 - y0) - (x2 - x0) * (y1 - y0)) / 2
     assert polygons_to_mask([triangle], (200, 200)).sum() == pytest.approx(area, rel=0.005)
 
 
-def test_palette_pngs(tmp_path: Path) -> None:
-    folder = written(tmp_path, "palette")
+def test_palette_pngs_hold_the_labels_and_the_davis_palette(tmp_path: Path) -> None:
+    folder = write_scene(tmp_path, "palette")
     for index in range(COUNT):
         with Image.open(folder / f"{index:05d}.png") as image:
             assert image.mode == "P"
@@ -108,8 +110,8 @@ def test_palette_pngs(tmp_path: Path) -> None:
             assert bytes(image.getpalette() or ()) == DAVIS_PALETTE.tobytes()
 
 
-def test_a_zip_of_masks(tmp_path: Path) -> None:
-    with zipfile.ZipFile(written(tmp_path, "zip")) as archive:
+def test_a_zip_holds_one_mask_per_frame(tmp_path: Path) -> None:
+    with zipfile.ZipFile(write_scene(tmp_path, "zip")) as archive:
         assert archive.testzip() is None
         assert archive.namelist() == [f"{index:05d}.png" for index in range(COUNT)]
         for index, name in enumerate(archive.namelist()):
@@ -117,9 +119,11 @@ def test_a_zip_of_masks(tmp_path: Path) -> None:
                 assert np.array_equal(np.asarray(image), 255 * (scene(index) != 0))
 
 
-@pytest.mark.parametrize("kind", ["coco", "polygons"])
-def test_coco(tmp_path: Path, kind: str, capsys: pytest.CaptureFixture[str]) -> None:
-    coco = COCO(str(written(tmp_path, kind)))
+@pytest.mark.parametrize("format_name", ["coco", "polygons"])
+def test_pycocotools_reads_the_objects_from_coco(
+    tmp_path: Path, format_name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    coco = COCO(str(write_scene(tmp_path, format_name)))
     assert [image["file_name"] for image in coco.loadImgs(coco.getImgIds())] == [
         f"{index:05d}.png" for index in range(COUNT)
     ]
@@ -130,28 +134,28 @@ def test_coco(tmp_path: Path, kind: str, capsys: pytest.CaptureFixture[str]) -> 
             mask = coco.annToMask(annotation)
             labels[mask != 0] = annotation["track_id"]
             x, y, width, height = annotation["bbox"]
-            if kind == "coco":
+            if format_name == "coco":
                 assert annotation["area"] == mask.sum()
                 assert mask[y : y + height, x : x + width].sum() == mask.sum()
-        wrong = labels != scene(image - 1)
+        mismatch = labels != scene(image - 1)
         outline = cv2.morphologyEx(scene(image - 1), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
-        assert not (wrong & ~outline).any() if kind == "polygons" else not wrong.any()
+        assert not (mismatch & ~outline).any() if format_name == "polygons" else not mismatch.any()
 
 
-@pytest.mark.parametrize("kind", ["coco", "polygons", "youtube-vis"])
-def test_json_has_the_parts_that_tools_copy(tmp_path: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", ["coco", "polygons", "youtube-vis"])
+def test_json_has_the_info_and_licenses_keys(tmp_path: Path, format_name: str) -> None:
     """To load results, pycocotools before 2.0.11 copies `info`."""
-    path = written(tmp_path, kind)
+    path = write_scene(tmp_path, format_name)
     document = json.loads(path.read_text())
     assert document["info"] == {"description": "clip.mkv"}
     assert document["licenses"] == []
-    if kind != "youtube-vis":
-        found = [{"score": 1.0, **annotation} for annotation in document["annotations"]]
-        assert len(COCO(str(path)).loadRes(found).anns) == len(found)
+    if format_name != "youtube-vis":
+        results = [{"score": 1.0, **annotation} for annotation in document["annotations"]]
+        assert len(COCO(str(path)).loadRes(results).anns) == len(results)
 
 
-def test_youtube_vis(tmp_path: Path) -> None:
-    document = json.loads(written(tmp_path, "youtube-vis").read_text())
+def test_youtube_vis_has_one_track_per_object(tmp_path: Path) -> None:
+    document = json.loads(write_scene(tmp_path, "youtube-vis").read_text())
     (video,) = document["videos"]
     assert (video["length"], len(video["file_names"]), video["height"]) == (COUNT, COUNT, HEIGHT)
     assert [track["id"] for track in document["annotations"]] == [1, 3]
@@ -168,10 +172,10 @@ def test_youtube_vis(tmp_path: Path) -> None:
                 assert track["bboxes"][index] == coco_masks.toBbox(rle).tolist()
 
 
-@pytest.mark.parametrize("kind", ["coco", "polygons", "youtube-vis"])
-def test_json_of_nothing_is_valid(tmp_path: Path, kind: str) -> None:
-    source = open_frames(encode(tmp_path / "clip.mp4", moving(2)))
-    with open_output(OUTPUT_FORMATS[kind], OUTPUT_FORMATS[kind].default_path(source), source) as writer:
+@pytest.mark.parametrize("format_name", ["coco", "polygons", "youtube-vis"])
+def test_json_without_objects_is_valid(tmp_path: Path, format_name: str) -> None:
+    source = open_frames(encode(tmp_path / "clip.mp4", moving_images(2)))
+    with open_output(OUTPUT_FORMATS[format_name], OUTPUT_FORMATS[format_name].default_path(source), source) as writer:
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, np.zeros((64, 96), np.float32)))
     document = json.loads(writer.path.read_text())
@@ -180,7 +184,7 @@ def test_json_of_nothing_is_valid(tmp_path: Path, kind: str) -> None:
 
 
 def test_prores_has_alpha_that_editors_read(tmp_path: Path) -> None:
-    with av.open(str(written(tmp_path, "prores"))) as container:
+    with av.open(str(write_scene(tmp_path, "prores"))) as container:
         stream = container.streams.video[0]
         assert (stream.codec_context.codec.name, stream.codec_context.codec_tag) == ("prores", "ap4h")
         assert stream.codec_context.pix_fmt in ("yuva444p10le", "yuva444p12le")
@@ -191,11 +195,11 @@ def test_prores_has_alpha_that_editors_read(tmp_path: Path) -> None:
         assert np.array_equal(alpha, 255 * (scene(index) != 0))
 
 
-@pytest.mark.parametrize("kind", ["gif", "webp"])
+@pytest.mark.parametrize("format_name", ["gif", "webp"])
 @pytest.mark.parametrize("fps", [5, 25])
-def test_previews_loop_and_keep_the_time(tmp_path: Path, kind: str, fps: int) -> None:
-    path = written(tmp_path, kind, fps)
-    expected = COUNT if fps == 5 else 3  # of 25 a second those at 0, 0.12 and 0.2 s
+def test_previews_loop_and_keep_the_time(tmp_path: Path, format_name: str, fps: int) -> None:
+    path = write_scene(tmp_path, format_name, fps)
+    expected = COUNT if fps == 5 else 3  # at 25 fps: the frames at 0, 0.12 and 0.2 s
     with Image.open(path) as image:
         assert image.n_frames == expected
         assert image.info["loop"] == 0
@@ -208,25 +212,25 @@ def test_previews_loop_and_keep_the_time(tmp_path: Path, kind: str, fps: int) ->
     assert sum(durations) == pytest.approx(1000 * COUNT / fps, abs=101)
 
 
-@pytest.mark.parametrize("kind", ["gif", "webp"])
-def test_previews_are_small_and_show_the_overlay(tmp_path: Path, kind: str) -> None:
-    source = open_frames(encode(tmp_path / "clip.mp4", moving(2, 1280, 720)))
-    disc = np.zeros((720, 1280), np.float32)
-    disc[:, :640] = 1
-    with open_output(OUTPUT_FORMATS[kind], OUTPUT_FORMATS[kind].default_path(source), source) as writer:
+@pytest.mark.parametrize("format_name", ["gif", "webp"])
+def test_previews_are_small_and_show_the_overlay(tmp_path: Path, format_name: str) -> None:
+    source = open_frames(encode(tmp_path / "clip.mp4", moving_images(2, 1280, 720)))
+    probability = np.zeros((720, 1280), np.float32)
+    probability[:, :640] = 1
+    with open_output(OUTPUT_FORMATS[format_name], OUTPUT_FORMATS[format_name].default_path(source), source) as writer:
         for frame in source:
-            writer.write(SegmentedFrame.from_frame(frame, disc))
+            writer.write(SegmentedFrame.from_frame(frame, probability))
     with Image.open(writer.path) as image:
-        shown = np.asarray(image.convert("RGB")).astype(int)
-    assert shown.shape == (270, 480, 3)
-    found, rest = shown[:, 20:220], shown[:, 260:460]
-    assert found[..., 2].mean() - found[..., 0].mean() > 40  # the tint is blue
-    assert abs(rest[..., 2].mean() - rest[..., 0].mean()) < 20
+        preview = np.asarray(image.convert("RGB")).astype(int)
+    assert preview.shape == (270, 480, 3)
+    foreground, background = preview[:, 20:220], preview[:, 260:460]
+    assert foreground[..., 2].mean() - foreground[..., 0].mean() > 40  # the tint is blue
+    assert abs(background[..., 2].mean() - background[..., 0].mean()) < 20
 
 
-def test_an_overlay_shows_each_object_in_its_colour(tmp_path: Path) -> None:
-    pictures = list(open_frames(written(tmp_path, "overlay")))
-    image, labels = pictures[2].image.astype(int), scene(2)
+def test_an_overlay_shows_each_object_in_its_color(tmp_path: Path) -> None:
+    frames = list(open_frames(write_scene(tmp_path, "overlay")))
+    image, labels = frames[2].image.astype(int), scene(2)
     inside = cv2.erode((labels == 1).astype(np.uint8), np.ones((7, 7))) > 0
     red, green, _ = image[:HEIGHT, :WIDTH][inside].mean(axis=0)
     assert red > green + 10  # 1 is red, 3 is olive
@@ -235,7 +239,7 @@ def test_an_overlay_shows_each_object_in_its_colour(tmp_path: Path) -> None:
     assert min(red, green) > blue + 10
 
 
-def decoded_brush(data: bytes) -> list[int]:
+def decode_rle_pack(data: bytes) -> list[int]:
     """Decode an image as the JavaScript of rle-pack does, bit by bit; Label Studio reads it so."""
     bits = iter("".join(f"{byte:08b}" for byte in data))
 
@@ -254,8 +258,8 @@ def decoded_brush(data: bytes) -> list[int]:
 
 @settings(deadline=None)
 @given(MASKS)
-def test_brushes_are_those_of_label_studio(mask: NDArray[np.uint8]) -> None:
-    image = decoded_brush(encode_brush(mask))
+def test_brushes_decode_as_in_label_studio(mask: NDArray[np.uint8]) -> None:
+    image = decode_rle_pack(encode_brush(mask))
     assert np.array_equal(np.reshape(image, (*mask.shape, 4)), np.repeat(255 * mask[..., None], 4, axis=2))
 
 
@@ -263,71 +267,73 @@ def test_a_brush_has_runs_of_any_length() -> None:
     mask = np.zeros((200, 300), np.uint8)
     mask[:, 299] = 1
     mask[100:] = 1
-    image = decoded_brush(encode_brush(mask))
+    image = decode_rle_pack(encode_brush(mask))
     assert np.array_equal(np.reshape(image, (*mask.shape, 4))[..., 3], 255 * mask)
 
 
 @settings(deadline=None)
 @given(MASKS)
-def test_parts_that_are_joined_fill_the_same(mask: NDArray[np.uint8]) -> None:
+def test_joined_polygons_fill_the_same_mask(mask: NDArray[np.uint8]) -> None:
     if mask.any():
         assert np.array_equal(polygons_to_mask([join_polygons(mask_to_polygons(mask, tolerance=0))], mask.shape), mask)
 
 
-def near(found: NDArray[np.bool_], labels: NDArray[np.uint8], number: int) -> bool:
-    """Tell whether a mask is an object's but for pixels at its outline."""
-    outline = cv2.morphologyEx((labels == number).astype(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
-    return not ((found != (labels == number)) & ~outline).any()
+def matches_object(mask: NDArray[np.bool_], labels: NDArray[np.uint8], object_id: int) -> bool:
+    """Return whether a mask matches an object, except for pixels at its outline."""
+    outline = (
+        cv2.morphologyEx((labels == object_id).astype(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
+    )
+    return not ((mask != (labels == object_id)) & ~outline).any()
 
 
-def test_cvat_has_a_track_an_object_that_ends_where_it_goes(tmp_path: Path) -> None:
-    root = ElementTree.parse(written(tmp_path, "cvat")).getroot()
+def test_cvat_has_one_track_per_object_that_ends_when_it_leaves(tmp_path: Path) -> None:
+    root = ElementTree.parse(write_scene(tmp_path, "cvat")).getroot()
     assert root.findtext("meta/task/name") == "clip.mkv"
     assert [root.findtext(f"meta/task/original_size/{side}") for side in ("width", "height")] == ["97", "64"]
     tracks = {int(track.attrib["id"]): track for track in root.iter("track")}
-    assert {number: [int(shape.attrib["frame"]) for shape in track] for number, track in tracks.items()} == {
+    assert {object_id: [int(shape.attrib["frame"]) for shape in track] for object_id, track in tracks.items()} == {
         1: [1, 2, 3, 4, 5],
         3: [0, 1, 2, 3, 4, 5],
     }
     assert [shape.attrib["outside"] for shape in tracks[1]] == ["0", "0", "0", "0", "1"]
-    for number, track in tracks.items():
+    for object_id, track in tracks.items():
         for shape in track:
             if shape.attrib["outside"] == "0":
                 corners = [[float(side) for side in corner.split(",")] for corner in shape.attrib["points"].split(";")]
-                found = polygons_to_mask([np.array(corners)], (HEIGHT, WIDTH)) > 0
-                assert near(found, scene(int(shape.attrib["frame"])), number)
+                mask = polygons_to_mask([np.array(corners)], (HEIGHT, WIDTH)) > 0
+                assert matches_object(mask, scene(int(shape.attrib["frame"])), object_id)
 
 
 def test_cvat_is_read_by_datumaro(tmp_path: Path) -> None:
-    """CVAT reads its XML by rules of its own, and this library, which is of the same makers, by the same."""
+    """Datumaro comes from the makers of CVAT and reads the XML by the same rules."""
     datumaro = pytest.importorskip("datumaro", reason="datumaro is large; it is not among what tests need")
-    written(tmp_path, "cvat")
+    write_scene(tmp_path, "cvat")
     dataset = datumaro.Dataset.import_from(str(tmp_path / "clip_cvat.xml"), "cvat")
-    shown = {3: set[int](), 1: set[int]()}
+    visible_frames = {3: set[int](), 1: set[int]()}
     for item in dataset:
         for polygon in item.annotations:
             if not polygon.attributes["outside"]:
                 corners = np.reshape(polygon.points, (-1, 2))
-                number, frame = polygon.attributes["track_id"], int(item.attributes["frame"])
-                assert near(polygons_to_mask([corners], (HEIGHT, WIDTH)) > 0, scene(frame), number)
-                shown[number].add(frame)
-    assert shown == {3: set(range(6)), 1: {1, 2, 3, 4}}
+                object_id, frame = polygon.attributes["track_id"], int(item.attributes["frame"])
+                assert matches_object(polygons_to_mask([corners], (HEIGHT, WIDTH)) > 0, scene(frame), object_id)
+                visible_frames[object_id].add(frame)
+    assert visible_frames == {3: set(range(6)), 1: {1, 2, 3, 4}}
 
 
 def test_coco_is_read_by_datumaro_with_its_tracks(tmp_path: Path) -> None:
     datumaro = pytest.importorskip("datumaro", reason="datumaro is large; it is not among what tests need")
-    for folder in ("annotations", "images"):  # without them it refuses to look
+    for folder in ("annotations", "images"):  # Datumaro needs both folders
         (tmp_path / folder).mkdir()
-    path = written(tmp_path, "coco").rename(tmp_path / "annotations" / "clip.json")
+    path = write_scene(tmp_path, "coco").rename(tmp_path / "annotations" / "clip.json")
     dataset = datumaro.Dataset.import_from(str(path), "coco_instances")
     for item in dataset:
-        masks = [found for found in item.annotations if found.type is datumaro.AnnotationType.mask]
+        masks = [annotation for annotation in item.annotations if annotation.type is datumaro.AnnotationType.mask]
         assert {mask.attributes["track_id"] for mask in masks} == set(np.unique(scene(int(item.id)))) - {0}
         for mask in masks:
             assert np.array_equal(mask.image > 0, scene(int(item.id)) == mask.attributes["track_id"])
 
 
-LABELLING = """
+LABELING_CONFIG = """
 <View>
   <Image name="image" value="$image"/>
   <BrushLabels name="object" toName="image"><Label value="1"/><Label value="3"/></BrushLabels>
@@ -335,15 +341,15 @@ LABELLING = """
 """
 
 
-def test_label_studio_tasks(tmp_path: Path) -> None:
-    tasks = json.loads(written(tmp_path, "label-studio").read_text())
+def test_label_studio_has_one_task_per_frame(tmp_path: Path) -> None:
+    tasks = json.loads(write_scene(tmp_path, "label-studio").read_text())
     images = [task["data"]["image"] for task in tasks]
     assert images == [f"/data/local-files/?d=clip/{index:05d}.png" for index in range(COUNT)]
     for index, task in enumerate(tasks):
         labels = np.zeros((HEIGHT, WIDTH), np.uint8)
         for region in task["predictions"][0]["result"]:
             (label,) = region["value"]["brushlabels"]
-            image = np.reshape(decoded_brush(bytes(region["value"]["rle"])), (HEIGHT, WIDTH, 4))
+            image = np.reshape(decode_rle_pack(bytes(region["value"]["rle"])), (HEIGHT, WIDTH, 4))
             labels[image[..., 3] > 0] = int(label)
         assert np.array_equal(labels, scene(index))
 
@@ -353,8 +359,8 @@ def test_label_studio_reads_its_tasks(tmp_path: Path) -> None:
     from label_studio_sdk.converter.brush import decode_rle as decode_brush
     from label_studio_sdk.label_interface import LabelInterface
 
-    interface = LabelInterface(LABELLING)
-    for index, task in enumerate(json.loads(written(tmp_path, "label-studio").read_text())):
+    interface = LabelInterface(LABELING_CONFIG)
+    for index, task in enumerate(json.loads(write_scene(tmp_path, "label-studio").read_text())):
         for prediction in task["predictions"]:
             assert interface.validate_prediction(prediction, return_errors=True) == []
             for region in prediction["result"]:

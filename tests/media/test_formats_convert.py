@@ -14,7 +14,7 @@ from typing import Any
 import cv2
 import numpy as np
 import pytest
-from encoded_videos import encode, moving
+from encoded_videos import encode, moving_images
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
@@ -32,7 +32,7 @@ from isomer.options import MaskAdjustments
 
 COUNT, WIDTH, HEIGHT = 4, 96, 64
 LOSSLESS = ["masks", "zip", "palette", "coco", "youtube-vis"]
-NAMED = {"masks": "m", "zip": "m.zip", "palette": "p", "coco": "c.json", "youtube-vis": "y.json"}
+OUTPUT_NAMES = {"masks": "m", "zip": "m.zip", "palette": "p", "coco": "c.json", "youtube-vis": "y.json"}
 
 
 def scene(index: int) -> NDArray[np.uint8]:
@@ -44,7 +44,7 @@ def scene(index: int) -> NDArray[np.uint8]:
     return labels
 
 
-def binary() -> list[NDArray[np.uint8]]:
+def binary_masks() -> list[NDArray[np.uint8]]:
     """The masks of all frames, 0 and 255."""
     return [np.asarray(255 * (scene(index) != 0), np.uint8) for index in range(COUNT)]
 
@@ -58,62 +58,67 @@ def palette(tmp_path: Path) -> Path:
     return tmp_path / "davis"
 
 
-def labels_of(path: Path) -> dict[str, NDArray[np.uint8]]:
-    """Name and objects; where the format has none, 1 is what is found."""
+def read_labels(path: Path) -> dict[str, NDArray[np.uint8]]:
+    """Return the label map of each frame by name; in formats without object IDs the mask is object 1."""
     return {
-        result.name: result.mask().astype(np.uint8) if result.labels is None else result.labels
-        for result in open_masks(path)
+        frame.name: frame.mask().astype(np.uint8) if frame.labels is None else frame.labels
+        for frame in open_masks(path)
     }
 
 
-@pytest.mark.parametrize("via", ["palette", "coco", "youtube-vis"])
-def test_objects_and_names_survive_the_formats_that_number_them(palette: Path, tmp_path: Path, via: str) -> None:
-    path = tmp_path / NAMED[via]
-    assert tuple(convert_masks(palette, path, formats=[via])) == ((path,), COUNT)
-    found = labels_of(path)
-    assert list(found) == ["walk8", "walk9", "walk10", "walk11"]
-    for index, labels in enumerate(found.values()):
+@pytest.mark.parametrize("format_name", ["palette", "coco", "youtube-vis"])
+def test_objects_and_names_survive_formats_with_object_ids(palette: Path, tmp_path: Path, format_name: str) -> None:
+    path = tmp_path / OUTPUT_NAMES[format_name]
+    assert tuple(convert_masks(palette, path, formats=[format_name])) == ((path,), COUNT)
+    labels_by_name = read_labels(path)
+    assert list(labels_by_name) == ["walk8", "walk9", "walk10", "walk11"]
+    for index, labels in enumerate(labels_by_name.values()):
         assert np.array_equal(labels, scene(index))
 
 
-def test_masks_survive_a_journey_through_all_formats(palette: Path, tmp_path: Path) -> None:
-    stops = [palette, *(tmp_path / NAMED[kind] for kind in LOSSLESS), tmp_path / "m.mp4", tmp_path / "end"]
-    kinds = [*LOSSLESS, "mask", "masks"]
-    for (before, after), kind in zip(pairwise(stops), kinds, strict=True):
-        assert convert_masks(before, after, formats=[kind]).frames == COUNT
-        for index, labels in enumerate(labels_of(after).values()):
-            wrong = (labels != 0) != (scene(index) != 0)
-            assert wrong.mean() < 0.002 if stops.index(after) > len(LOSSLESS) else not wrong.any()
+def test_masks_survive_conversion_through_all_formats(palette: Path, tmp_path: Path) -> None:
+    paths = [
+        palette,
+        *(tmp_path / OUTPUT_NAMES[format_name] for format_name in LOSSLESS),
+        tmp_path / "m.mp4",
+        tmp_path / "end",
+    ]
+    format_names = [*LOSSLESS, "mask", "masks"]
+    for (source, target), format_name in zip(pairwise(paths), format_names, strict=True):
+        assert convert_masks(source, target, formats=[format_name]).frames == COUNT
+        for index, labels in enumerate(read_labels(target).values()):
+            mismatch = (labels != 0) != (scene(index) != 0)
+            assert mismatch.mean() < 0.002 if paths.index(target) > len(LOSSLESS) else not mismatch.any()
     assert open_masks(tmp_path / "m.mp4").fps == 24
 
 
 def test_polygons_are_read_back_within_a_pixel(palette: Path, tmp_path: Path) -> None:
     convert_masks(palette, tmp_path / "polygons.json", formats=["polygons"])
-    for index, labels in enumerate(labels_of(tmp_path / "polygons.json").values()):
+    for index, labels in enumerate(read_labels(tmp_path / "polygons.json").values()):
         outline = cv2.morphologyEx(scene(index), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
         assert not ((labels != scene(index)) & ~outline).any()
 
 
 @pytest.mark.parametrize(
-    ("name", "reads"),
+    ("name", "expected_format"),
     [("out", "masks"), ("out.zip", "zip"), ("out.mp4", "video"), ("out.MKV", "video"), ("out.json", "vis")],
 )
-def test_the_suffix_names_the_format(palette: Path, tmp_path: Path, name: str, reads: str) -> None:
+def test_the_suffix_names_the_format(palette: Path, tmp_path: Path, name: str, expected_format: str) -> None:
     path = tmp_path / name
     convert_masks(palette, path, fps=Fraction(10))
-    if reads == "masks":
+    if expected_format == "masks":
         assert np.array_equal(read_gray(path / "walk8.png"), 255 * (scene(0) != 0))
-    elif reads == "zip":
+    elif expected_format == "zip":
         assert zipfile.is_zipfile(path)
-    elif reads == "video":
+    elif expected_format == "video":
         assert open_frames(path).fps == 10
     else:
         assert "videos" in json.loads(path.read_text())
 
 
-def test_with_the_video_masks_become_overlays_with_its_time(palette: Path, tmp_path: Path) -> None:
+def test_masks_with_a_video_become_overlays_with_its_timestamps(palette: Path, tmp_path: Path) -> None:
     times = [0.0, 0.1, 0.15, 0.5]
-    clip = encode(tmp_path / "clip.mp4", moving(COUNT), times=times)
+    clip = encode(tmp_path / "clip.mp4", moving_images(COUNT), times=times)
     convert_masks(palette, tmp_path / "overlay.mp4", formats=["overlay"], video=clip)
     assert [frame.time for frame in open_frames(tmp_path / "overlay.mp4")] == pytest.approx(times)
     convert_masks(palette, tmp_path / "cut", formats=["cutouts"], video=clip)
@@ -121,72 +126,72 @@ def test_with_the_video_masks_become_overlays_with_its_time(palette: Path, tmp_p
     assert np.array_equal(alpha, 255 * (scene(2) != 0))
 
 
-KINDS_IN_ALPHA = {"cutouts": "cut", "cutout": "cut.webm", "prores": "cut.mov"}
+FORMATS_WITH_ALPHA = {"cutouts": "cut", "cutout": "cut.webm", "prores": "cut.mov"}
 
 
-@pytest.mark.parametrize("kind", KINDS_IN_ALPHA)
-def test_masks_are_taken_back_from_cut_outs(tmp_path: Path, kind: str) -> None:
-    """The first frame holds nothing, the second everything; what is shown is bright outside and dark inside."""
-    masks = [np.zeros((64, 96), np.uint8), np.full((64, 96), 255, np.uint8), *binary()[:2]]
+@pytest.mark.parametrize("format_name", FORMATS_WITH_ALPHA)
+def test_masks_are_read_from_the_alpha_of_cutouts(tmp_path: Path, format_name: str) -> None:
+    """The first mask is empty, the second full; the video is bright outside the object and dark inside."""
+    masks = [np.zeros((64, 96), np.uint8), np.full((64, 96), 255, np.uint8), *binary_masks()[:2]]
     (tmp_path / "masks").mkdir()
     for index, mask in enumerate(masks):
         write_image(tmp_path / "masks" / f"{index:05d}.png", mask)
-    pictures = [np.where(scene(0)[..., None] != 0, np.uint8(20), np.uint8(230)) * np.ones(3, np.uint8)] * 4
-    clip = encode(tmp_path / "clip.mkv", pictures, codec="ffv1", pixel_format="bgr0", options={})
-    convert_masks(tmp_path / "masks", tmp_path / KINDS_IN_ALPHA[kind], formats=[kind], video=clip)
-    convert_masks(tmp_path / KINDS_IN_ALPHA[kind], tmp_path / "back")
+    images = [np.where(scene(0)[..., None] != 0, np.uint8(20), np.uint8(230)) * np.ones(3, np.uint8)] * 4
+    clip = encode(tmp_path / "clip.mkv", images, codec="ffv1", pixel_format="bgr0", options={})
+    convert_masks(tmp_path / "masks", tmp_path / FORMATS_WITH_ALPHA[format_name], formats=[format_name], video=clip)
+    convert_masks(tmp_path / FORMATS_WITH_ALPHA[format_name], tmp_path / "back")
     for index, mask in enumerate(masks):
-        found = read_gray(tmp_path / "back" / f"{index:05d}.png")
-        assert (found != mask).mean() < (0.005 if kind == "cutout" else 1e-9)
+        actual = read_gray(tmp_path / "back" / f"{index:05d}.png")
+        assert (actual != mask).mean() < (0.005 if format_name == "cutout" else 1e-9)
 
 
-def written_as(kind: str, mask: NDArray[np.uint8]) -> bytes:
+def encode_in_alpha(mode: str, mask: NDArray[np.uint8]) -> bytes:
     """The file of a mask that is in the alpha of a white image."""
     white = np.full_like(mask, 255)
     file = io.BytesIO()
-    if kind == "16 bits":
+    if mode == "16 bits":
         data: bytes = cv2.imencode(".png", np.dstack([white, white, white, mask]).astype(np.uint16) * 257)[1].tobytes()
         return data
-    if kind == "palette":  # as what makes PNGs smaller writes them: its entries are colours
+    if mode == "palette":  # as PNG optimizers write it: the entries are colors, not object IDs
         image = Image.frombytes("P", mask.shape[::-1], (mask // 255 + 1).tobytes())
         image.putpalette([255] * 768)
         image.save(file, "PNG", transparency=bytes([9, 0, 255]))
     else:
-        image = Image.merge(kind, [Image.fromarray(white)] * (len(kind) - 1) + [Image.fromarray(mask)])
+        image = Image.merge(mode, [Image.fromarray(white)] * (len(mode) - 1) + [Image.fromarray(mask)])
         image.save(file, "PNG")
     return file.getvalue()
 
 
-@pytest.mark.parametrize("kind", ["LA", "RGBA", "16 bits", "palette"])
-def test_images_with_the_mask_in_alpha(tmp_path: Path, kind: str) -> None:
-    masks = binary()
+@pytest.mark.parametrize("mode", ["LA", "RGBA", "16 bits", "palette"])
+def test_masks_are_read_from_the_alpha_of_images(tmp_path: Path, mode: str) -> None:
+    masks = binary_masks()
     masks.insert(0, np.zeros((HEIGHT, WIDTH), np.uint8))
-    files = {f"{i}.png": written_as(kind, mask) for i, mask in enumerate(masks)}
-    files["0.png"] = encode_image(masks[0])  # as what makes PNGs smaller leaves a frame of nothing
-    path = zip_of(tmp_path / "in.zip", files)
-    for mask, result in zip(masks, open_masks(path), strict=True):
-        assert np.array_equal(result.probability, mask / 255)
-        assert result.labels is None
+    files = {f"{i}.png": encode_in_alpha(mode, mask) for i, mask in enumerate(masks)}
+    files["0.png"] = encode_image(masks[0])  # PNG optimizers store an empty frame without alpha
+    path = write_zip(tmp_path / "in.zip", files)
+    for mask, frame in zip(masks, open_masks(path), strict=True):
+        assert np.array_equal(frame.probability, mask / 255)
+        assert frame.labels is None
 
 
-@pytest.mark.parametrize("opacity", [0, 128, 255])
-def test_opacity_that_is_the_same_everywhere_is_no_mask(tmp_path: Path, opacity: int) -> None:
-    masks = binary()
-    files = {f"{i}.png": encode_image(np.dstack([m, m, m, 0 * m + opacity])) for i, m in enumerate(masks)}
-    path = zip_of(tmp_path / "in.zip", files)
-    for mask, result in zip(masks, open_masks(path), strict=True):
-        assert np.array_equal(result.probability, mask / 255)
+@pytest.mark.parametrize("alpha", [0, 128, 255])
+def test_constant_alpha_is_ignored(tmp_path: Path, alpha: int) -> None:
+    masks = binary_masks()
+    files = {f"{i}.png": encode_image(np.dstack([m, m, m, 0 * m + alpha])) for i, m in enumerate(masks)}
+    path = write_zip(tmp_path / "in.zip", files)
+    for mask, frame in zip(masks, open_masks(path), strict=True):
+        assert np.array_equal(frame.probability, mask / 255)
 
 
 def test_an_opaque_video_with_alpha_is_read_by_its_brightness(tmp_path: Path) -> None:
-    masks = binary()
+    masks = binary_masks()
     gray = [np.dstack([mask] * 3) for mask in masks]
     path = encode(tmp_path / "mask.mov", gray, codec="prores_ks", pixel_format="yuva444p10le", options={})
-    for mask, result in zip(masks, open_masks(path), strict=True):
-        assert (result.mask() != (mask > 0)).mean() < 0.002
+    for mask, frame in zip(masks, open_masks(path), strict=True):
+        assert (frame.mask() != (mask > 0)).mean() < 0.002
 
 
-def test_palettes_that_may_mean_something_else_are_said(tmp_path: Path) -> None:
+def test_ambiguous_palettes_cause_a_warning(tmp_path: Path) -> None:
     (tmp_path / "void").mkdir()
     labels = scene(0)
     write_palette(tmp_path / "void" / "0.png", np.where(labels == 2, 255, labels).astype(np.uint8))
@@ -199,18 +204,20 @@ def test_palettes_that_may_mean_something_else_are_said(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("width", "height"), [(95, 63), (96, 63), (95, 64)])
-@pytest.mark.parametrize("kind", ["mask", "palette"])
-def test_the_mask_video_of_odd_sides_goes_with_its_video(tmp_path: Path, kind: str, width: int, height: int) -> None:
-    """Its sides are even; so are those of what was made of it."""
-    pictures = [picture[:height, :width] for picture in moving(COUNT)]
-    clip = encode(tmp_path / "odd.mkv", pictures, codec="ffv1", pixel_format="bgr0", options={})
+@pytest.mark.parametrize("format_name", ["mask", "palette"])
+def test_a_padded_mask_video_fits_its_video_of_odd_size(
+    tmp_path: Path, format_name: str, width: int, height: int
+) -> None:
+    """The mask video is padded to even sides, and so are the masks converted from it."""
+    images = [image[:height, :width] for image in moving_images(COUNT)]
+    clip = encode(tmp_path / "odd.mkv", images, codec="ffv1", pixel_format="bgr0", options={})
     (tmp_path / "masks").mkdir()
     for index in range(COUNT):
         write_image(
             tmp_path / "masks" / f"{index:05d}.png", 255 * (scene(index) != 0)[:height, :width].astype(np.uint8)
         )
     convert_masks(tmp_path / "masks", tmp_path / "mask.mp4")
-    convert_masks(tmp_path / "mask.mp4", tmp_path / "even", formats=["masks" if kind == "mask" else kind])
+    convert_masks(tmp_path / "mask.mp4", tmp_path / "even", formats=["masks" if format_name == "mask" else format_name])
     convert_masks(tmp_path / "even", tmp_path / "cut", formats=["cutouts"], video=clip)
     for index in range(COUNT):
         alpha = cv2.imread(str(tmp_path / "cut" / f"{index:05d}.png"), cv2.IMREAD_UNCHANGED)[..., 3]
@@ -234,7 +241,7 @@ def test_masks_of_0_and_1_are_not_lost(tmp_path: Path) -> None:
     assert (read_gray(tmp_path / "out" / "0.png") == 255).all()
 
 
-def test_a_faint_map_is_not_lost_in_silence(tmp_path: Path) -> None:
+def test_a_map_below_the_threshold_causes_a_warning(tmp_path: Path) -> None:
     (tmp_path / "faint").mkdir()
     write_image(tmp_path / "faint" / "0.png", np.full((4, 4), 77, np.uint8))
     with pytest.warns(UserWarning, match=r"all masks are empty at threshold 0\.5; use threshold=0\.301"):
@@ -254,19 +261,19 @@ def save(tmp_path: Path, document: object) -> Path:
     return tmp_path / "in.json"
 
 
-def test_coco_of_other_tools(tmp_path: Path) -> None:
+def test_coco_of_other_tools_is_read(tmp_path: Path) -> None:
     square = np.zeros((4, 6), np.uint8)
     square[1:3, 1:3] = 1
-    assert [result.name for result in open_masks(save(tmp_path, coco()))] == ["10", "9"]  # as listed
+    assert [frame.name for frame in open_masks(save(tmp_path, coco()))] == ["10", "9"]  # as listed
     annotations = [
         {"image_id": 9, "segmentation": encode_rle(square), "attributes": {"track_id": 3}},
         {"image_id": 10, "segmentation": {"size": [4, 6], "counts": [0, 24]}, "track_id": 5},
     ]
-    found = labels_of(save(tmp_path, coco(annotations=annotations)))
-    assert np.array_equal(found["9"], 3 * square)
-    assert (found["10"] == 5).all()
+    labels_by_name = read_labels(save(tmp_path, coco(annotations=annotations)))
+    assert np.array_equal(labels_by_name["9"], 3 * square)
+    assert (labels_by_name["10"] == 5).all()
     annotations[0]["attributes"] = {"track_id": 70_000}
-    assert labels_of(save(tmp_path, coco(annotations=annotations)))["9"].max() == 2  # numbered in order
+    assert read_labels(save(tmp_path, coco(annotations=annotations)))["9"].max() == 2  # numbered in order
 
 
 HUGE = {"size": [4, 6], "counts": [2**62]}
@@ -315,7 +322,7 @@ HUGE = {"size": [4, 6], "counts": [2**62]}
         },
     ],
 )
-def test_bad_json_is_said_in_one_line(tmp_path: Path, document: object) -> None:
+def test_bad_json_is_refused_in_one_line(tmp_path: Path, document: object) -> None:
     path = save(tmp_path, document)
     with pytest.raises(InputError) as error:
         convert_masks(path, tmp_path / "out")
@@ -325,13 +332,13 @@ def test_bad_json_is_said_in_one_line(tmp_path: Path, document: object) -> None:
     assert list(tmp_path.iterdir()) == [path]
 
 
-def test_a_polygon_far_outside_costs_nothing(tmp_path: Path) -> None:
-    far = [[-1e12, -1e12, 1e12, -1e12, 1e12, 1e12, -1e12, 1e12]]
-    found = labels_of(save(tmp_path, coco(annotations=[{"image_id": 9, "segmentation": far}])))
-    assert (found["9"] == 1).all()
+def test_a_polygon_far_larger_than_the_frame_fills_it(tmp_path: Path) -> None:
+    polygon = [[-1e12, -1e12, 1e12, -1e12, 1e12, 1e12, -1e12, 1e12]]
+    labels_by_name = read_labels(save(tmp_path, coco(annotations=[{"image_id": 9, "segmentation": polygon}])))
+    assert (labels_by_name["9"] == 1).all()
 
 
-def zip_of(path: Path, files: dict[str, bytes]) -> Path:
+def write_zip(path: Path, files: dict[str, bytes]) -> Path:
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in files.items():
             archive.writestr(name, data)
@@ -340,11 +347,11 @@ def zip_of(path: Path, files: dict[str, bytes]) -> Path:
 
 def test_zips_are_read_in_natural_order_and_never_unpacked(tmp_path: Path) -> None:
     mask = encode_image(np.full((4, 6), 255, np.uint8))
-    path = zip_of(
+    path = write_zip(
         tmp_path / "in.zip",
         {"m/10.png": mask, "../../9.png": mask, "__MACOSX/._9.png": b"?", "readme.txt": b"?"},
     )
-    assert list(labels_of(path)) == ["9", "10"]
+    assert list(read_labels(path)) == ["9", "10"]
     convert_masks(path, tmp_path / "out")
     assert sorted(file.name for file in tmp_path.rglob("*.png")) == ["10.png", "9.png"]
 
@@ -364,8 +371,8 @@ def test_zips_are_read_in_natural_order_and_never_unpacked(tmp_path: Path) -> No
         {"bomb.png": encode_image(np.zeros((4, 6), np.uint8))[:16] + b"\x00\x01\x86\xa0" * 2 + bytes(99)},
     ],
 )
-def test_bad_zips_are_said_in_one_line(tmp_path: Path, files: dict[str, bytes]) -> None:
-    path = zip_of(tmp_path / "in.zip", files)
+def test_bad_zips_are_refused_in_one_line(tmp_path: Path, files: dict[str, bytes]) -> None:
+    path = write_zip(tmp_path / "in.zip", files)
     with pytest.raises(InputError) as error:
         convert_masks(path, tmp_path / "out")
     assert "\n" not in str(error.value)
@@ -375,11 +382,11 @@ def test_bad_zips_are_said_in_one_line(tmp_path: Path, files: dict[str, bytes]) 
 
 @settings(max_examples=300, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(changes=st.lists(st.tuples(st.integers(0, 999), st.integers(0, 255)), min_size=1, max_size=3))
-def test_a_damaged_zip_raises_nothing_but_a_refusal(tmp_path: Path, changes: list[tuple[int, int]]) -> None:
-    path = zip_of(tmp_path / "in.zip", {f"é{i}.png": encode_image(np.zeros((4, 6), np.uint8)) for i in range(2)})
+def test_a_damaged_zip_raises_only_input_error(tmp_path: Path, changes: list[tuple[int, int]]) -> None:
+    path = write_zip(tmp_path / "in.zip", {f"é{i}.png": encode_image(np.zeros((4, 6), np.uint8)) for i in range(2)})
     content = bytearray(path.read_bytes())
-    for place, byte in changes:
-        content[place % len(content)] = byte
+    for position, byte in changes:
+        content[position % len(content)] = byte
     path.write_bytes(content)
     with suppress(InputError):
         list(open_masks(path))
@@ -387,8 +394,11 @@ def test_a_damaged_zip_raises_nothing_but_a_refusal(tmp_path: Path, changes: lis
 
 def test_folders_in_a_zip_may_have_numbers_of_any_length(tmp_path: Path) -> None:
     mask = encode_image(np.zeros((4, 6), np.uint8))
-    long = "9" * 5000
-    assert list(labels_of(zip_of(tmp_path / "in.zip", {f"{long}9/2.png": mask, f"{long}/1.png": mask}))) == ["1", "2"]
+    digits = "9" * 5000
+    assert list(read_labels(write_zip(tmp_path / "in.zip", {f"{digits}9/2.png": mask, f"{digits}/1.png": mask}))) == [
+        "1",
+        "2",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -417,8 +427,8 @@ def test_bad_commands_write_nothing(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    encode(tmp_path / "long.mp4", moving(COUNT + 1))
-    encode(tmp_path / "square.mp4", moving(COUNT, 48, 48))
+    encode(tmp_path / "long.mp4", moving_images(COUNT + 1))
+    encode(tmp_path / "square.mp4", moving_images(COUNT, 48, 48))
     (tmp_path / "text.zip").write_text("no zip")
     before = sorted(tmp_path.rglob("*"))
     assert main(["convert", *arguments]) == 2
@@ -438,17 +448,17 @@ def test_the_command_converts(
     assert np.array_equal(read_palette(tmp_path / "back" / "walk9.png"), scene(1))
 
 
-def test_what_was_corrected_elsewhere_is_rendered_over_the_video(
+def test_imported_masks_are_rendered_in_every_format(
     palette: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Every kind of output comes of given masks, in one run."""
+    """One run writes every output format from the given masks."""
     monkeypatch.chdir(tmp_path)
-    encode(tmp_path / "clip.mp4", moving(COUNT))
+    encode(tmp_path / "clip.mp4", moving_images(COUNT))
     convert_masks(palette, tmp_path / "corrected.json", formats=["coco"])
     assert main(["convert", "corrected.json", "--video", "clip.mp4", "--output", *OUTPUT_FORMATS, "-o", "all"]) == 0
     names = {f"clip{output.suffix}" for output in OUTPUT_FORMATS.values()}
     assert {path.name for path in (tmp_path / "all").iterdir()} == names
-    for index, labels in enumerate(labels_of(tmp_path / "all" / "clip_palette").values()):
+    for index, labels in enumerate(read_labels(tmp_path / "all" / "clip_palette").values()):
         assert np.array_equal(labels, scene(index))
     assert main(["convert", "corrected.json", "--video", "clip.mp4", "--output", "overlay", "cutout", "-q"]) == 0
     assert (tmp_path / "clip_overlay.mp4").exists()
@@ -471,26 +481,26 @@ def cvat(*tracks: str, size: int = COUNT, width: int = WIDTH) -> str:
 
 def test_cvat_is_read_back_within_a_pixel(palette: Path, tmp_path: Path) -> None:
     convert_masks(palette, tmp_path / "c.xml")
-    for index, result in enumerate(open_masks(tmp_path / "c.xml")):
+    for index, frame in enumerate(open_masks(tmp_path / "c.xml")):
         outline = cv2.morphologyEx(scene(index), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)) > 0
-        assert result.labels is not None
-        assert not ((result.labels != scene(index)) & ~outline).any()
+        assert frame.labels is not None
+        assert not ((frame.labels != scene(index)) & ~outline).any()
 
 
-def test_cvat_of_other_makers(tmp_path: Path) -> None:
-    """Boxes and masks; a shape stays until the next; what is outside, and points, are nothing."""
+def test_cvat_of_other_tools_is_read(tmp_path: Path) -> None:
+    """Boxes and masks are read; a shape lasts until the next one; outside shapes and points are ignored."""
     box = '<box frame="0" xtl="10" ytl="5" xbr="20" ybr="15" outside="0"/>'
-    gone = '<box frame="2" xtl="10" ytl="5" xbr="20" ybr="15" outside="1"/>'
+    outside_box = '<box frame="2" xtl="10" ytl="5" xbr="20" ybr="15" outside="1"/>'
     mask = '<mask frame="1" left="40" top="30" width="3" height="2" rle="1, 2, 2, 1" outside="0"/>'
     points = '<points frame="0" points="1,1;2,2" outside="0"/>'
-    tracks = f'<track id="0">{box}{gone}</track><track id="900">{mask}</track><track id="901">{points}</track>'
+    tracks = f'<track id="0">{box}{outside_box}</track><track id="900">{mask}</track><track id="901">{points}</track>'
     (tmp_path / "c.xml").write_text(cvat(tracks))
-    found = [result.labels for result in open_masks(tmp_path / "c.xml")]
+    actual = [frame.labels for frame in open_masks(tmp_path / "c.xml")]
     expected = np.zeros((COUNT, HEIGHT, WIDTH), np.uint8)
     expected[:2, 5:15, 10:20] = 1
     for row, column in ((0, 1), (0, 2), (1, 2)):
         expected[1:, 30 + row, 40 + column] = 2
-    np.testing.assert_array_equal(np.array(found), expected)
+    np.testing.assert_array_equal(np.array(actual), expected)
 
 
 TRACK = '<track id="1"><{}/></track>'
@@ -516,10 +526,10 @@ TRACK = '<track id="1"><{}/></track>'
         cvat("".join(f'<track id="{number}"/>' for number in range(256))),
     ],
 )
-def test_bad_xml_is_said_in_one_line(tmp_path: Path, document: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bad_xml_is_refused_in_one_line(tmp_path: Path, document: str, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "c.xml").write_text(document)
     assert main(["convert", str(tmp_path / "c.xml"), "-o", str(tmp_path / "out.zip")]) == 2
-    said = capsys.readouterr().err
-    assert said.startswith(f"isomer: {tmp_path / 'c.xml'}: ")
-    assert said.count("\n") == 1
+    stderr = capsys.readouterr().err
+    assert stderr.startswith(f"isomer: {tmp_path / 'c.xml'}: ")
+    assert stderr.count("\n") == 1
     assert not (tmp_path / "out.zip").exists()

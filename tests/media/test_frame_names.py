@@ -55,8 +55,8 @@ def test_times_in_seconds_are_one_number() -> None:
 def test_masks_belong_to_their_frames(frame: str, masks: list[str]) -> None:
     numbers = range(1, 12)
     files = [Path("masks", f"{mask.format(number)}.png") for mask in masks for number in numbers]
-    matched, others = match_masks([frame.format(number) for number in numbers], files)
-    assert others == []
+    matched, unmatched = match_masks([frame.format(number) for number in numbers], files)
+    assert unmatched == []
     assert matched == {
         frame.format(number): tuple(Path("masks", f"{mask.format(number)}.png") for mask in masks) for number in numbers
     }
@@ -64,15 +64,15 @@ def test_masks_belong_to_their_frames(frame: str, masks: list[str]) -> None:
 
 def test_masks_of_two_clips_do_not_mix() -> None:
     frames = ["a_0001", "b_0001"]
-    matched, others = match_masks(frames, [Path("mask_a_0001.png"), Path("b_0001_gt.png"), Path("mask_0001.png")])
+    matched, unmatched = match_masks(frames, [Path("mask_a_0001.png"), Path("b_0001_gt.png"), Path("mask_0001.png")])
     assert matched == {"a_0001": (Path("mask_a_0001.png"),), "b_0001": (Path("b_0001_gt.png"),)}
-    assert others == [Path("mask_0001.png")]
+    assert unmatched == [Path("mask_0001.png")]
 
 
 def test_a_mask_without_a_frame_is_returned() -> None:
-    matched, others = match_masks(["f_1", "f_2"], [Path("m_2.png"), Path("m_3.png")])
+    matched, unmatched = match_masks(["f_1", "f_2"], [Path("m_2.png"), Path("m_3.png")])
     assert matched == {"f_2": (Path("m_2.png"),)}
-    assert others == [Path("m_3.png")]
+    assert unmatched == [Path("m_3.png")]
 
 
 def test_ambiguous_names_are_refused() -> None:

@@ -27,15 +27,15 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @given(indices)
 @settings(max_examples=60)
-def test_a_palette_png_gives_back_its_indices_and_shows_its_colours(folder: Path, image: NDArray[np.uint8]) -> None:
+def test_a_palette_png_gives_back_its_indices_and_shows_its_colors(folder: Path, image: NDArray[np.uint8]) -> None:
     path = folder / "labels.png"
     write_palette(path, image)
     assert np.array_equal(read_palette(path), image)
-    colours = cv2.imread(str(path), cv2.IMREAD_COLOR)[..., ::-1]  # libpng looks the colours up
-    assert np.array_equal(colours, DAVIS_PALETTE[image])
+    colors = cv2.imread(str(path), cv2.IMREAD_COLOR)[..., ::-1]  # libpng looks the colors up
+    assert np.array_equal(colors, DAVIS_PALETTE[image])
 
 
-def by_hand(indices: NDArray[np.uint8], depth: int, extra: bytes = b"") -> bytes:
+def pack_palette_png(indices: NDArray[np.uint8], depth: int, extra: bytes = b"") -> bytes:
     """A palette PNG of 1, 2, 4 or 8 bits, packed pixel by pixel (PNG specification, section 7.2)."""
     rows = b""
     for row in indices:
@@ -61,18 +61,18 @@ def by_hand(indices: NDArray[np.uint8], depth: int, extra: bytes = b"") -> bytes
 def test_palette_pngs_of_every_depth_are_read(tmp_path: Path, depth: int) -> None:
     image = np.random.default_rng(depth).integers(0, 2**depth, (5, 13)).astype(np.uint8)
     transparency = struct.pack(">I4sB", 1, b"tRNS", 0) + struct.pack(">I", zlib.crc32(b"tRNS\0"))
-    (tmp_path / "labels.png").write_bytes(by_hand(image, depth, transparency))
+    (tmp_path / "labels.png").write_bytes(pack_palette_png(image, depth, transparency))
     assert np.array_equal(read_palette(tmp_path / "labels.png"), image)
 
 
-def test_the_davis_palette_starts_with_the_published_colours() -> None:
+def test_the_davis_palette_starts_with_the_published_colors() -> None:
     published = {0: (0, 0, 0), 1: (128, 0, 0), 2: (0, 128, 0), 3: (128, 128, 0), 4: (0, 0, 128)}
     published |= {9: (191, 0, 0), 15: (191, 128, 128), 18: (0, 191, 0), 21: (128, 64, 128), 200: (200,) * 3}
-    for index, colour in published.items():
-        assert tuple(DAVIS_PALETTE[index]) == colour
+    for index, color in published.items():
+        assert tuple(DAVIS_PALETTE[index]) == color
 
 
-def test_what_is_no_palette_png_is_refused(tmp_path: Path) -> None:
+def test_other_files_are_refused_as_palette_pngs(tmp_path: Path) -> None:
     write_image(tmp_path / "gray.png", np.zeros((4, 4), np.uint8))
     (tmp_path / "text.png").write_text("hello")
     (tmp_path / "cut.png").write_bytes(encode_palette(np.zeros((50, 50), np.uint8))[:-30])
@@ -82,21 +82,21 @@ def test_what_is_no_palette_png_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("suffix", [".png", ".bmp"])
-def test_rgb_survives(tmp_path: Path, suffix: str) -> None:
+def test_rgb_survives_writing_and_reading(tmp_path: Path, suffix: str) -> None:
     image = np.random.default_rng(0).integers(0, 256, (7, 5, 3), np.uint8)
     write_image(tmp_path / f"a{suffix}", image)
     assert np.array_equal(read_image(tmp_path / f"a{suffix}"), image)
     assert image_size(tmp_path / f"a{suffix}") == (5, 7)
 
 
-def test_gray_survives(tmp_path: Path) -> None:
+def test_gray_survives_writing_and_reading(tmp_path: Path) -> None:
     image = np.random.default_rng(0).integers(0, 256, (7, 5), np.uint8)
     write_image(tmp_path / "a.png", image)
     assert np.array_equal(read_gray(tmp_path / "a.png"), image)
 
 
 @pytest.mark.parametrize("suffix", [".jpg", ".webp"])
-def test_sizes_and_colours_of_lossy_images(tmp_path: Path, suffix: str) -> None:
+def test_lossy_images_keep_size_and_colors(tmp_path: Path, suffix: str) -> None:
     image = np.full((31, 47, 3), (200, 90, 30), np.uint8)
     write_image(tmp_path / f"a{suffix}", image)
     assert image_size(tmp_path / f"a{suffix}") == (47, 31)
@@ -145,14 +145,14 @@ def test_the_size_in_a_header_is_that_of_the_image(tmp_path: Path) -> None:
         "gray.bmp": (image.convert("L"), {}),
         "palette.png": (image.convert("P"), {}),
     }
-    for name, (picture, options) in images.items():
-        picture.save(tmp_path / name, **options)
+    for name, (variant, options) in images.items():
+        variant.save(tmp_path / name, **options)
         height, width = read_image(tmp_path / name).shape[:2]
         assert image_size(tmp_path / name) == (width, height), name
 
 
 @pytest.mark.parametrize("name", ["a.png", "a.jpg", "a.bmp", "a.webp"])
-def test_images_beyond_the_bound_are_refused_before_they_are_decoded(tmp_path: Path, name: str) -> None:
+def test_images_above_max_pixels_are_refused_before_decoding(tmp_path: Path, name: str) -> None:
     write_image(tmp_path / name, np.zeros((31, 47, 3), np.uint8))
     for read in (read_image, image_size):
         read(tmp_path / name, max_pixels=47 * 31)

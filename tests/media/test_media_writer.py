@@ -14,7 +14,7 @@ import av
 import cv2
 import numpy as np
 import pytest
-from encoded_videos import encode, moving, quadrants
+from encoded_videos import encode, moving_images, quadrants
 from numpy.typing import NDArray
 from PIL import Image, ImageSequence
 
@@ -44,16 +44,16 @@ def disc(width: int, height: int) -> NDArray[np.float32]:
     return np.clip((height / 3 - distance) / 10 + 0.5, 0, 1).astype(np.float32)
 
 
-def write_all(kind: str, path: Path | None, source: FrameSource, threshold: float = 0.5) -> Path:
-    path = path or default_path(kind, source)
-    with open_output(OUTPUT_FORMATS[kind], path, source, RenderOptions(threshold)) as writer:
+def write_all(format_name: str, path: Path | None, source: FrameSource, threshold: float = 0.5) -> Path:
+    path = path or default_path(format_name, source)
+    with open_output(OUTPUT_FORMATS[format_name], path, source, RenderOptions(threshold)) as writer:
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, disc(*source.size)))
     return path
 
 
-def default_path(kind: str, source: FrameSource) -> Path:
-    return OUTPUT_FORMATS[kind].default_path(source)
+def default_path(format_name: str, source: FrameSource) -> Path:
+    return OUTPUT_FORMATS[format_name].default_path(source)
 
 
 def decode_alpha(path: Path) -> list[NDArray[np.uint8]]:
@@ -67,7 +67,7 @@ def decode_alpha(path: Path) -> list[NDArray[np.uint8]]:
 
 def test_the_names_of_outputs_come_from_the_input(clip: Path, tmp_path: Path) -> None:
     source = open_frames(clip)
-    names = {kind: default_path(kind, source).name for kind in OUTPUT_FORMATS}
+    names = {format_name: default_path(format_name, source).name for format_name in OUTPUT_FORMATS}
     assert names == {
         "overlay": "clip_overlay.mp4",
         "mask": "clip_mask.mp4",
@@ -98,16 +98,18 @@ def test_the_names_of_outputs_come_from_the_input(clip: Path, tmp_path: Path) ->
     assert default_path("overlay", open_frames(tmp_path / "v1.5")) == tmp_path / "v1.5_overlay.mp4"
 
 
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
 @pytest.mark.parametrize("labels", [None, np.eye(24, 32, dtype=np.uint8)])
-def test_an_output_that_shows_the_video_says_so(kind: str, labels: NDArray[np.uint8] | None) -> None:
+def test_shows_video_is_true_if_the_output_depends_on_the_image(
+    format_name: str, labels: NDArray[np.uint8] | None
+) -> None:
     black, white = (
-        OUTPUT_FORMATS[kind].render(
+        OUTPUT_FORMATS[format_name].render(
             SegmentedFrame.from_frame(Frame(0, image, 0, "0"), disc(32, 24), labels), RenderOptions()
         )
         for image in (np.full((24, 32, 3), level, np.uint8) for level in (0, 255))
     )
-    assert OUTPUT_FORMATS[kind].shows_video == (not np.array_equal(black, white))
+    assert OUTPUT_FORMATS[format_name].shows_video == (not np.array_equal(black, white))
 
 
 def test_an_unknown_output_is_refused() -> None:
@@ -116,7 +118,7 @@ def test_an_unknown_output_is_refused() -> None:
 
 
 @pytest.mark.parametrize("threshold", [0.3, 0.5, 0.8])
-def test_masks(clip: Path, threshold: float) -> None:
+def test_masks_are_the_probabilities_at_the_threshold(clip: Path, threshold: float) -> None:
     source = open_frames(clip)
     folder = write_all("masks", None, source, threshold)
     assert sorted(file.name for file in folder.iterdir()) == [f"{index:05d}.png" for index in range(30)]
@@ -124,7 +126,7 @@ def test_masks(clip: Path, threshold: float) -> None:
     assert np.array_equal(cv2.imread(str(folder / "00007.png"), cv2.IMREAD_UNCHANGED), expected)
 
 
-def test_probabilities(clip: Path) -> None:
+def test_probabilities_are_written_as_8_bit_pngs(clip: Path) -> None:
     folder = write_all("probabilities", None, open_frames(clip))
     assert np.array_equal(read_gray(folder / "00029.png"), np.rint(255 * disc(96, 64)))
 
@@ -155,22 +157,22 @@ def test_cutouts_are_the_object_on_transparent(clip: Path) -> None:
 @pytest.mark.parametrize("size", [(96, 64), (97, 63), (95, 64), (96, 65)])
 def test_the_mask_video_reads_back_as_the_mask(tmp_path: Path, size: tuple[int, int]) -> None:
     width, height = size
-    source = open_frames(encode(tmp_path / "clip.mkv", moving(12, width, height), codec="ffv1", options={}))
+    source = open_frames(encode(tmp_path / "clip.mkv", moving_images(12, width, height), codec="ffv1", options={}))
     frames = list(open_frames(write_all("mask", None, source)))
     assert frames[0].image.shape == (height + height % 2, width + width % 2, 3)
     assert len(frames) == 12
     for frame in frames:
-        found = frame.image[:height, :width, 1] > 127
-        assert (found != (disc(width, height) >= 0.5)).mean() < 0.002
+        mask = frame.image[:height, :width, 1] > 127
+        assert (mask != (disc(width, height) >= 0.5)).mean() < 0.002
 
 
-def test_the_overlay_tints_the_object_and_dims_the_rest(clip: Path) -> None:
+def test_the_overlay_tints_the_object_and_dims_the_background(clip: Path) -> None:
     source = open_frames(clip)
     path = write_all("overlay", None, source)
-    original, shown = list(source), list(open_frames(path))
-    assert len(shown) == 30
+    source_frames, overlay_frames = list(source), list(open_frames(path))
+    assert len(overlay_frames) == 30
     probability = disc(96, 64)
-    for before, after in zip(original, shown, strict=True):
+    for before, after in zip(source_frames, overlay_frames, strict=True):
         change = after.image.astype(float) - before.image
         inside, outside = change[probability == 1].mean(axis=0), change[probability == 0]
         assert inside[2] > 20
@@ -178,9 +180,9 @@ def test_the_overlay_tints_the_object_and_dims_the_rest(clip: Path) -> None:
         assert outside.mean() < -15
 
 
-@pytest.mark.parametrize("kind", ["overlay", "mask"])
-def test_h264_videos_play_in_browsers(clip: Path, kind: str) -> None:
-    path = write_all(kind, None, open_frames(clip))
+@pytest.mark.parametrize("format_name", ["overlay", "mask"])
+def test_h264_videos_play_in_browsers(clip: Path, format_name: str) -> None:
+    path = write_all(format_name, None, open_frames(clip))
     with av.open(str(path)) as container:
         stream = container.streams.video[0]
         context = stream.codec_context
@@ -210,7 +212,7 @@ def test_the_cutout_video_has_alpha_that_browsers_read(tmp_path: Path, size: tup
 
 @pytest.mark.parametrize("aspect", ["64/45", "8/9"])
 @pytest.mark.parametrize(
-    ("kind", "name"),
+    ("format_name", "name"),
     [
         ("overlay", "o.mp4"),
         ("overlay", "o.mkv"),
@@ -222,50 +224,50 @@ def test_the_cutout_video_has_alpha_that_browsers_read(tmp_path: Path, size: tup
     ],
 )
 def test_a_video_with_pixels_that_are_not_square_keeps_its_shape(
-    tmp_path: Path, kind: str, name: str, aspect: str
+    tmp_path: Path, format_name: str, name: str, aspect: str
 ) -> None:
     options = {"crf": "10", "aspect": aspect}
     source = open_frames(encode(tmp_path / "clip.mp4", [quadrants(180, 144)] * 3, options=options))
-    path = write_all(kind, tmp_path / name, source)
+    path = write_all(format_name, tmp_path / name, source)
     with av.open(str(path)) as container:
         stream = container.streams.video[0]
         shape = stream.width * (stream.sample_aspect_ratio or 1) / stream.height
-        tells = (stream.sample_aspect_ratio or 1) != 1
+        has_pixel_aspect = (stream.sample_aspect_ratio or 1) != 1
     assert float(shape) == pytest.approx(180 * Fraction(aspect) / 144, rel=0.01)
-    assert tells == (kind in ("overlay", "mask", "prores"))
-    if kind == "overlay":
-        shown, original = next(iter(open_frames(path))).image, next(iter(source)).image
-        assert shown.shape == original.shape
+    assert has_pixel_aspect == (format_name in ("overlay", "mask", "prores"))
+    if format_name == "overlay":
+        output_image, original = next(iter(open_frames(path))).image, next(iter(source)).image
+        assert output_image.shape == original.shape
 
 
-def test_images_are_written_as_they_are_stored(tmp_path: Path) -> None:
+def test_images_are_not_stretched_by_the_pixel_aspect(tmp_path: Path) -> None:
     options = {"crf": "10", "aspect": "64/45"}
     source = open_frames(encode(tmp_path / "clip.mp4", [quadrants(180, 144)] * 3, options=options))
     assert read_gray(write_all("masks", None, source) / "00000.png").shape == (144, 180)
 
 
-@pytest.mark.parametrize("kind", VIDEOS)
-def test_videos_keep_the_time_stamps(tmp_path: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", VIDEOS)
+def test_videos_keep_the_time_stamps(tmp_path: Path, format_name: str) -> None:
     times = [0.0, 0.04, 0.2, 0.21, 1.0, 1.5]
-    source = open_frames(encode(tmp_path / "vfr.mp4", moving(6), times=times))
-    frames = open_frames(write_all(kind, None, source))
+    source = open_frames(encode(tmp_path / "vfr.mp4", moving_images(6), times=times))
+    frames = open_frames(write_all(format_name, None, source))
     assert np.allclose([frame.time for frame in frames], times, atol=1e-3)
 
 
-@pytest.mark.parametrize("kind", [*VIDEOS, "gif", "webp"])
-@pytest.mark.parametrize("last", [0.0, 0.05, 2.0])
-def test_the_last_picture_stays_as_long_as_in_the_source(clip: Path, kind: str, last: float) -> None:
-    """Also where the container leaves out the last frame; where nobody knows, it stays for a mean frame."""
+@pytest.mark.parametrize("format_name", [*VIDEOS, "gif", "webp"])
+@pytest.mark.parametrize("last_duration", [0.0, 0.05, 2.0])
+def test_the_last_frame_keeps_its_duration(clip: Path, format_name: str, last_duration: float) -> None:
+    """Also in formats that skip the last frame; an unknown duration becomes the mean duration."""
     source = open_frames(clip)
-    frames = [replace(frame, duration=last if frame.index == 29 else 0.04) for frame in source]
-    path = default_path(kind, source)
-    with open_output(OUTPUT_FORMATS[kind], path, source) as writer:
+    frames = [replace(frame, duration=last_duration if frame.index == 29 else 0.04) for frame in source]
+    path = default_path(format_name, source)
+    with open_output(OUTPUT_FORMATS[format_name], path, source) as writer:
         for frame in frames:
             writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
-    assert shown_seconds(path) == pytest.approx(29 / 25 + (last or 0.04), abs=0.011)
+    assert read_duration(path) == pytest.approx(29 / 25 + (last_duration or 0.04), abs=0.011)
 
 
-def shown_seconds(path: Path) -> float:
+def read_duration(path: Path) -> float:
     if path.suffix in (".gif", ".webp"):
         with Image.open(path) as image:
             return sum(picture.load() and picture.info["duration"] for picture in ImageSequence.Iterator(image)) / 1000
@@ -274,66 +276,66 @@ def shown_seconds(path: Path) -> float:
         return container.duration / av.time_base
 
 
-@pytest.mark.parametrize("kind", VIDEOS)
-def test_frames_closer_than_the_container_can_say_are_kept(clip: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", VIDEOS)
+def test_frames_closer_than_the_time_base_are_kept(clip: Path, format_name: str) -> None:
     source = open_frames(clip)
     image = next(iter(source)).image
-    path = default_path(kind, source)
-    with open_output(OUTPUT_FORMATS[kind], path, source) as writer:
+    path = default_path(format_name, source)
+    with open_output(OUTPUT_FORMATS[format_name], path, source) as writer:
         for index in range(5):
             writer.write(SegmentedFrame.from_frame(Frame(index, image, index * 1e-6, f"{index:05d}"), disc(96, 64)))
     assert len(list(open_frames(path))) == 5
 
 
-def test_colours_survive_writing_and_reading(tmp_path: Path) -> None:
-    """The cut-out of everything is the video itself."""
+def test_colors_survive_writing_and_reading(tmp_path: Path) -> None:
+    """With a full mask, the cutout equals the video."""
     image = quadrants(96, 64)
     source = open_frames(encode(tmp_path / "clip.mkv", [image] * 5, codec="ffv1", options={}))
     path = default_path("cutout", source)
     with open_output(OUTPUT_FORMATS["cutout"], path, source) as writer:
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, np.ones((64, 96), np.float32)))
-    shown = list(open_frames(path))[3].image
+    output_image = list(open_frames(path))[3].image
     for y, x in ((16, 24), (16, 72), (48, 24), (48, 72)):
-        assert np.abs(shown[y, x].astype(int) - image[y, x]).max() <= 6
+        assert np.abs(output_image[y, x].astype(int) - image[y, x]).max() <= 6
 
 
 def test_writing_is_deterministic(clip: Path, tmp_path: Path) -> None:
     source = open_frames(clip)
-    for kind in OUTPUT_FORMATS:
+    for format_name in OUTPUT_FORMATS:
         first, second = (
-            write_all(kind, tmp_path / name / f"out{Path(OUTPUT_FORMATS[kind].suffix).suffix}", source)
-            for name in (f"{kind}1", f"{kind}2")
+            write_all(format_name, tmp_path / name / f"out{Path(OUTPUT_FORMATS[format_name].suffix).suffix}", source)
+            for name in (f"{format_name}1", f"{format_name}2")
         )
-        for a, b in zip(files(first), files(second), strict=True):
+        for a, b in zip(list_files(first), list_files(second), strict=True):
             assert a.read_bytes() == b.read_bytes()
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="keeps the process to one core")
-@pytest.mark.parametrize("kind", VIDEOS)
-def test_the_bytes_do_not_depend_on_the_number_of_cores(tmp_path: Path, kind: str) -> None:
-    source = open_frames(encode(tmp_path / "clip.mp4", moving(12, 320, 256)))
-    suffix = Path(OUTPUT_FORMATS[kind].suffix).suffix
+@pytest.mark.parametrize("format_name", VIDEOS)
+def test_the_bytes_do_not_depend_on_the_number_of_cores(tmp_path: Path, format_name: str) -> None:
+    source = open_frames(encode(tmp_path / "clip.mp4", moving_images(12, 320, 256)))
+    suffix = Path(OUTPUT_FORMATS[format_name].suffix).suffix
     cores = os.sched_getaffinity(0)
-    many = write_all(kind, tmp_path / f"many{suffix}", source)
+    all_cores_path = write_all(format_name, tmp_path / f"many{suffix}", source)
     os.sched_setaffinity(0, {min(cores)})
     try:
-        one = write_all(kind, tmp_path / f"one{suffix}", source)
+        one_core_path = write_all(format_name, tmp_path / f"one{suffix}", source)
     finally:
         os.sched_setaffinity(0, cores)
-    assert many.read_bytes() == one.read_bytes()
+    assert all_cores_path.read_bytes() == one_core_path.read_bytes()
 
 
-def files(path: Path) -> list[Path]:
+def list_files(path: Path) -> list[Path]:
     return sorted(path.iterdir()) if path.is_dir() else [path]
 
 
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-def test_an_exception_leaves_nothing_behind(clip: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
+def test_an_exception_leaves_nothing_behind(clip: Path, format_name: str) -> None:
     source = open_frames(clip)
 
     def write_most() -> None:
-        with open_output(OUTPUT_FORMATS[kind], default_path(kind, source), source) as writer:
+        with open_output(OUTPUT_FORMATS[format_name], default_path(format_name, source), source) as writer:
             for frame in source:
                 writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
                 if frame.index == 20:
@@ -341,65 +343,69 @@ def test_an_exception_leaves_nothing_behind(clip: Path, kind: str) -> None:
 
     with pytest.raises(RuntimeError, match="stop"):
         write_most()
-    assert files(clip.parent) == [clip]
+    assert list_files(clip.parent) == [clip]
 
 
-@pytest.mark.parametrize("kind", FOLDERS)
-def test_other_files_of_an_existing_folder_stay(clip: Path, kind: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("format_name", FOLDERS)
+def test_other_files_of_an_existing_folder_stay(clip: Path, format_name: str, tmp_path: Path) -> None:
     folder = tmp_path / "out"
     folder.mkdir()
     for name in ("holiday.txt", "00003.png", "00099.png"):
         (folder / name).write_text("old")
     with pytest.warns(UserWarning, match=r"out: contains other images, such as 00003\.png, which stay"):
-        write_all(kind, folder, open_frames(clip))
+        write_all(format_name, folder, open_frames(clip))
     assert (folder / "holiday.txt").read_text() == (folder / "00099.png").read_text() == "old"
     assert read_gray(folder / "00003.png").shape == (64, 96)
-    assert len(files(folder)) == 32
+    assert len(list_files(folder)) == 32
 
 
-@pytest.mark.parametrize("kind", FOLDERS)
-@pytest.mark.parametrize("earlier", FOLDERS)
-def test_images_of_an_earlier_run_do_not_stay(clip: Path, kind: str, earlier: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("format_name", FOLDERS)
+@pytest.mark.parametrize("earlier_format", FOLDERS)
+def test_images_of_an_earlier_run_are_removed(
+    clip: Path, format_name: str, earlier_format: str, tmp_path: Path
+) -> None:
     (tmp_path / "frames").mkdir()
     for name in ("a", "b", "00001"):
         write_image(tmp_path / "frames" / f"{name}.png", quadrants(32, 24))
-    folder = write_all(earlier, tmp_path / "out", open_frames(clip))
+    folder = write_all(earlier_format, tmp_path / "out", open_frames(clip))
     (folder / "notes.txt").write_text("ours")
     with warnings.catch_warnings():
         warnings.simplefilter("error")
-        write_all(kind, folder, open_frames(tmp_path / "frames"))
-    assert [file.name for file in files(folder)] == ["00001.png", "a.png", "b.png", "notes.txt"]
+        write_all(format_name, folder, open_frames(tmp_path / "frames"))
+    assert [file.name for file in list_files(folder)] == ["00001.png", "a.png", "b.png", "notes.txt"]
 
 
-@pytest.mark.parametrize("kind", FOLDERS)
-def test_images_of_an_earlier_run_stay_where_this_one_fails(clip: Path, kind: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("format_name", FOLDERS)
+def test_a_failed_run_keeps_the_images_of_an_earlier_run(clip: Path, format_name: str, tmp_path: Path) -> None:
     source = open_frames(clip)
-    folder = write_all(kind, tmp_path / "out", source)
-    before = {file: file.read_bytes() for file in files(folder)}
+    folder = write_all(format_name, tmp_path / "out", source)
+    before = {file: file.read_bytes() for file in list_files(folder)}
 
     def write_one() -> None:
-        with open_output(OUTPUT_FORMATS[kind], folder, source) as writer:
+        with open_output(OUTPUT_FORMATS[format_name], folder, source) as writer:
             writer.write(SegmentedFrame.from_frame(next(iter(source)), np.zeros((64, 96), np.float32)))
             raise KeyError
 
     with pytest.raises(KeyError):
         write_one()
-    assert {file: file.read_bytes() for file in files(folder)} == before
+    assert {file: file.read_bytes() for file in list_files(folder)} == before
 
 
-@pytest.mark.parametrize(("kind", "drawn"), [("overlay", 30), ("gif", 12), ("webp", 12)])
-def test_pictures_that_are_left_out_are_not_drawn(clip: Path, kind: str, drawn: int) -> None:
+@pytest.mark.parametrize(("format_name", "rendered_count"), [("overlay", 30), ("gif", 12), ("webp", 12)])
+def test_skipped_frames_are_not_rendered(clip: Path, format_name: str, rendered_count: int) -> None:
     source = open_frames(clip)
     calls: list[int] = []
 
-    def draw(result: SegmentedFrame, look: RenderOptions) -> NDArray[np.uint8]:
-        calls.append(result.index)
-        return result.image
+    def draw(segmented: SegmentedFrame, render_options: RenderOptions) -> NDArray[np.uint8]:
+        calls.append(segmented.index)
+        return segmented.image
 
-    with open_output(OUTPUT_FORMATS[kind]._replace(render=draw), default_path(kind, source), source) as writer:
+    with open_output(
+        OUTPUT_FORMATS[format_name]._replace(render=draw), default_path(format_name, source), source
+    ) as writer:
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
-    assert len(calls) == drawn
+    assert len(calls) == rendered_count
 
 
 def test_several_runs_fill_a_shared_folder(clip: Path, tmp_path: Path) -> None:
@@ -409,12 +415,12 @@ def test_several_runs_fill_a_shared_folder(clip: Path, tmp_path: Path) -> None:
         with open_output(output, tmp_path / "out", source) as writer:
             for frame in islice(source, start, start + 10):
                 writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
-    assert len(files(tmp_path / "out")) == 30
+    assert len(list_files(tmp_path / "out")) == 30
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="no limit on the size of files")
 def test_the_outputs_of_a_run_appear_together_or_not_at_all(clip: Path, tmp_path: Path) -> None:
-    """Here the masks fit on the disk, the cut-out does not, and the overlay is that of an earlier run."""
+    """Here the masks fit on the disk, the cutout does not, and the overlay is that of an earlier run."""
     import resource
 
     source = open_frames(clip)
@@ -423,7 +429,9 @@ def test_the_outputs_of_a_run_appear_together_or_not_at_all(clip: Path, tmp_path
     paths = {"masks": tmp_path / "masks", "overlay": overlay, "prores": tmp_path / "new" / "cutout.mov"}
 
     def write_three() -> None:
-        with open_outputs([(OUTPUT_FORMATS[kind], path) for kind, path in paths.items()], source) as writers:
+        with open_outputs(
+            [(OUTPUT_FORMATS[format_name], path) for format_name, path in paths.items()], source
+        ) as writers:
             for frame in source:
                 for writer in writers:
                     writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
@@ -435,7 +443,7 @@ def test_the_outputs_of_a_run_appear_together_or_not_at_all(clip: Path, tmp_path
             write_three()
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-    assert files(tmp_path) == [clip, overlay]
+    assert list_files(tmp_path) == [clip, overlay]
     assert overlay.read_bytes() == before
     write_three()
     assert all(path.exists() for path in paths.values())
@@ -450,79 +458,88 @@ def test_videos_and_folders_get_ordinary_permissions(clip: Path) -> None:
     assert masks.stat().st_mode & 0o777 == 0o777 & ~umask
 
 
-def refused(kind: str, path: Path, source: FrameSource) -> str:
-    before = files(source.path.parent)
-    with pytest.raises(InputError) as error, open_output(OUTPUT_FORMATS[kind], path, source):
+def refusal_message(format_name: str, path: Path, source: FrameSource) -> str:
+    before = list_files(source.path.parent)
+    with pytest.raises(InputError) as error, open_output(OUTPUT_FORMATS[format_name], path, source):
         pass
-    assert files(source.path.parent) == before
+    assert list_files(source.path.parent) == before
     message = str(error.value)
     assert message.startswith(str(path))
     assert "\n" not in message
     return message
 
 
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-def test_what_cannot_be_written_is_refused_at_once(clip: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
+def test_an_unwritable_path_is_refused_at_once(clip: Path, format_name: str) -> None:
     source = open_frames(clip)
-    suffix = Path(OUTPUT_FORMATS[kind].suffix).suffix
-    assert "cannot be written" in refused(kind, clip / f"out{suffix}", source)  # a file as a folder
+    suffix = Path(OUTPUT_FORMATS[format_name].suffix).suffix
+    assert "cannot be written" in refusal_message(format_name, clip / f"out{suffix}", source)  # a file as a folder
     if suffix:
         (clip.parent / f"folder{suffix}").mkdir()
-        assert "is a folder" in refused(kind, clip.parent / f"folder{suffix}", source)
-        assert "not a format" in refused(kind, clip.parent / "out.txt", source)
+        assert "is a folder" in refusal_message(format_name, clip.parent / f"folder{suffix}", source)
+        assert "not a format" in refusal_message(format_name, clip.parent / "out.txt", source)
     else:
         (clip.parent / "file").touch()
-        assert "is a file" in refused(kind, clip.parent / "file", source)
+        assert "is a file" in refusal_message(format_name, clip.parent / "file", source)
 
 
 @pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="root may write anywhere")
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-def test_a_read_only_folder_is_refused_at_once(clip: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
+def test_a_read_only_folder_is_refused_at_once(clip: Path, format_name: str) -> None:
     source = open_frames(clip)
     locked = clip.parent / "locked"
     locked.mkdir(mode=0o555)
-    assert "cannot be written" in refused(kind, locked / Path(f"out{OUTPUT_FORMATS[kind].suffix}"), source)
+    assert "cannot be written" in refusal_message(
+        format_name, locked / Path(f"out{OUTPUT_FORMATS[format_name].suffix}"), source
+    )
 
 
 @pytest.mark.parametrize("is_large", [False, True])
-def test_no_large_picture_waits_for_a_later_one(clip: Path, is_large: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    """In the order of the file or not: pictures that wait in the encoder fill the memory."""
+def test_large_frames_are_encoded_without_reordering(
+    clip: Path, is_large: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Frames that the encoder holds back for reordering fill the memory."""
     if is_large:
         monkeypatch.setattr("isomer.media.writing.video.LARGE_FRAME", 0)
     with av.open(str(write_all("overlay", None, open_frames(clip)))) as container:
-        stamps = [packet.pts for packet in container.demux(video=0) if packet.size]
-    assert (stamps == sorted(stamps)) == is_large
+        timestamps = [packet.pts for packet in container.demux(video=0) if packet.size]
+    assert (timestamps == sorted(timestamps)) == is_large
 
 
-@pytest.mark.parametrize(("kind", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_ks")])
-def test_pictures_that_no_encoder_takes_are_refused_at_once(clip: Path, kind: str, codec: str) -> None:
+@pytest.mark.parametrize(
+    ("format_name", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_ks")]
+)
+def test_frames_too_large_for_the_encoder_are_refused_at_once(clip: Path, format_name: str, codec: str) -> None:
     source = open_frames(clip)
     source.size = (70_000, 16)
-    path = default_path(kind, source)
-    assert refused(kind, path, source) == f"{path}: {codec} cannot encode frames of 70000x16; choose another output"
+    path = default_path(format_name, source)
+    assert (
+        refusal_message(format_name, path, source)
+        == f"{path}: {codec} cannot encode frames of 70000x16; choose another output"
+    )
 
 
 def test_the_input_is_never_overwritten(clip: Path, tmp_path: Path) -> None:
-    assert "is the input" in refused("overlay", clip, open_frames(clip))
+    assert "is the input" in refusal_message("overlay", clip, open_frames(clip))
     (tmp_path / "frames").mkdir()
     write_image(tmp_path / "frames" / "00000.png", quadrants(32, 24))
-    assert "is the input" in refused("masks", tmp_path / "frames", open_frames(tmp_path / "frames"))
+    assert "is the input" in refusal_message("masks", tmp_path / "frames", open_frames(tmp_path / "frames"))
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="names of files are text")
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-def test_names_that_are_long_or_no_text(tmp_path: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
+def test_long_and_non_utf8_names_are_written(tmp_path: Path, format_name: str) -> None:
     folder = tmp_path / os.fsdecode(b"caf\xe9" + 230 * b"x")
     folder.mkdir()
     for name in (b"\xe9", b"\xea"):
         write_image(folder / os.fsdecode(name + b".png"), quadrants(32, 24))
-    path = write_all(kind, None, open_frames(folder))
+    path = write_all(format_name, None, open_frames(folder))
     if path.is_dir():
-        suffix = {"exr": b".exr", "tiff": b".tiff"}.get(kind, b".png")
-        assert [os.fsencode(file.name) for file in files(path)] == [b"\xe9" + suffix, b"\xea" + suffix]
+        suffix = {"exr": b".exr", "tiff": b".tiff"}.get(format_name, b".png")
+        assert [os.fsencode(file.name) for file in list_files(path)] == [b"\xe9" + suffix, b"\xea" + suffix]
     elif path.suffix == ".zip":
         assert zipfile.ZipFile(path).namelist() == ["%E9.png", "%EA.png"]
-    elif kind == "prompts":  # of the first frame
+    elif format_name == "prompts":  # of the first frame
         assert '"name": "%E9"' in path.read_text("ascii")
     elif path.suffix == ".json":
         text = path.read_text("ascii")
@@ -532,15 +549,15 @@ def test_names_that_are_long_or_no_text(tmp_path: Path, kind: str) -> None:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="no limit on the size of files")
-@pytest.mark.parametrize("kind", OUTPUT_FORMATS)
-def test_a_full_disk_is_said_in_one_line_and_leaves_nothing(clip: Path, kind: str) -> None:
+@pytest.mark.parametrize("format_name", OUTPUT_FORMATS)
+def test_a_full_disk_is_reported_in_one_line_and_leaves_nothing(clip: Path, format_name: str) -> None:
     import resource
 
     source = open_frames(clip)
     noise = np.random.default_rng(0)
 
     def write_noise() -> None:
-        with open_output(OUTPUT_FORMATS[kind], default_path(kind, source), source) as writer:
+        with open_output(OUTPUT_FORMATS[format_name], default_path(format_name, source), source) as writer:
             for frame in source:
                 writer.write(SegmentedFrame.from_frame(frame, noise.random((64, 96), np.float32)))
 
@@ -551,6 +568,6 @@ def test_a_full_disk_is_said_in_one_line_and_leaves_nothing(clip: Path, kind: st
             write_noise()
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-    path = default_path(kind, source)
+    path = default_path(format_name, source)
     assert str(error.value) == f"{path}: cannot be written (File too large); choose another output"
-    assert files(clip.parent) == [clip]
+    assert list_files(clip.parent) == [clip]

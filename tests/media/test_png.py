@@ -37,7 +37,7 @@ def encode(
     samples: NDArray[np.uint8],
     depth: int,
     filters: list[int],
-    colour_type: int = png.GRAY,
+    color_type: int = png.GRAY,
     extra: tuple[tuple[bytes, bytes], ...] = (),
     parts: int = 1,
 ) -> bytes:
@@ -56,7 +56,7 @@ def encode(
     height, width = samples.shape
     data = zlib.compress(content)
     step = -(-len(data) // parts)
-    chunks = [(b"IHDR", struct.pack(">IIBBBBB", width, height, depth, colour_type, 0, 0, 0)), *extra]
+    chunks = [(b"IHDR", struct.pack(">IIBBBBB", width, height, depth, color_type, 0, 0, 0)), *extra]
     chunks += [(b"IDAT", data[i : i + step]) for i in range(0, len(data), step)]
     return b"\x89PNG\r\n\x1a\n" + b"".join(
         struct.pack(">I", len(body)) + kind + body + struct.pack(">I", zlib.crc32(kind + body))
@@ -124,39 +124,39 @@ def encodings() -> Iterator[bytes]:
 
 
 @pytest.mark.parametrize("data", list(encodings()))
-def test_files_that_opencv_wrote(data: bytes) -> None:
+def test_files_written_by_opencv_decode_as_in_opencv(data: bytes) -> None:
     assert np.array_equal(decode_unchanged(data, "a.png"), opencv(data))
 
 
-def test_what_opencv_writes_by_itself_takes_no_full_decoder() -> None:
+def test_default_opencv_files_need_no_full_decoder() -> None:
     image = np.random.default_rng(0).integers(0, 256, (60, 70)).astype(np.uint8)
     assert np.array_equal(png.decode_gray(encode_image(image)), image)
 
 
 @pytest.mark.parametrize("kind", [1, 3])
-def test_damage_anywhere_is_refused_by_name(tmp_path: Path, kind: int) -> None:
+def test_damage_anywhere_is_refused_with_the_file_name(tmp_path: Path, kind: int) -> None:
     image = blobs(20, 60)
-    whole = encode(image, 8, [kind] * len(image), parts=2)
+    intact = encode(image, 8, [kind] * len(image), parts=2)
     path = tmp_path / "damaged.png"
     rng = np.random.default_rng(0)
-    end = len(whole) - 12  # IEND
+    end = len(intact) - 12  # IEND
     for position in range(16, end, 2):
-        flipped = bytearray(whole)
+        flipped = bytearray(intact)
         flipped[position] ^= 1 << rng.integers(8)
         assert png.decode_gray(bytes(flipped)) is None
         path.write_bytes(flipped)
         with pytest.raises(InputError, match=r"damaged\.png"):
             read_gray(path)
     for length in range(0, end, 3):
-        path.write_bytes(whole[:length])
+        path.write_bytes(intact[:length])
         with pytest.raises(InputError, match=r"damaged\.png"):
             read_gray(path)
 
 
 def test_image_data_of_another_size_or_checksum_are_left_to_the_full_decoder() -> None:
     image = blobs(20, 60)
-    whole = encode(image, 8, [0] * 20)
-    file = png.parse(whole)
+    intact = encode(image, 8, [0] * 20)
+    file = png.parse(intact)
     stream = file.chunks[b"IDAT"]
     wrong_checksum = stream[:-1] + bytes([stream[-1] ^ 1])
     for data in (wrong_checksum, stream[:-4], stream[:10], b"", zlib.compress(bytes(50_000_000), 9)):
@@ -174,9 +174,9 @@ def test_transparency_and_orientation_are_left_to_the_full_decoder(chunk: tuple[
 
 
 def test_other_kinds_are_left_to_the_full_decoder() -> None:
-    deep = cv2.imencode(".png", blobs().astype(np.uint16) * 257)[1].tobytes()
-    colour = encode_image(np.dstack([blobs()] * 3))
-    for data in (deep, colour):
+    image16 = cv2.imencode(".png", blobs().astype(np.uint16) * 257)[1].tobytes()
+    color = encode_image(np.dstack([blobs()] * 3))
+    for data in (image16, color):
         assert png.decode_gray(data) is None
         assert png.decode_samples(png.parse(data)) is None
         assert np.array_equal(decode_unchanged(data, "a.png"), opencv(data))

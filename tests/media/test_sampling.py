@@ -34,7 +34,7 @@ def test_a_sampled_frame_lasts_until_the_next() -> None:
     assert [frame.duration for frame in SampledFrames(Clip(), 4)] == pytest.approx([0.4, 2.2])
 
 
-def test_the_last_of_a_constant_rate_lasts_as_long_as_the_others() -> None:
+def test_the_last_frame_at_a_constant_rate_lasts_as_long_as_the_others() -> None:
     assert [frame.duration for frame in SampledFrames(Clip(), 2, end=4)] == pytest.approx([0.2, 0.2, 0.2])
 
 
@@ -88,10 +88,10 @@ def test_an_excerpt_has_its_own_audio(tmp_path: Path) -> None:
         video.width, video.height, video.pix_fmt = 64, 64, "yuv420p"
         for level in range(30):
             file.mux(video.encode(av.VideoFrame.from_ndarray(np.full((64, 64, 3), 8 * level, np.uint8), "rgb24")))
-        sound = av.AudioFrame.from_ndarray(samples, "fltp", "mono")
-        sound.sample_rate = RATE
-        for stream, last in ((video, None), (audio, sound), (audio, None)):
-            file.mux(stream.encode(last))
+        audio_frame = av.AudioFrame.from_ndarray(samples, "fltp", "mono")
+        audio_frame.sample_rate = RATE
+        for stream, last_frame in ((video, None), (audio, audio_frame), (audio, None)):
+            file.mux(stream.encode(last_frame))
     frames = SampledFrames(open_frames(tmp_path / "clip.mp4", audio=True), start="1s", end="2s")
     for name, output in (("copied.mp4", "overlay"), ("encoded.webm", "cutout")):
         with open_output(OUTPUT_FORMATS[output], tmp_path / name, frames) as writer:
@@ -100,7 +100,7 @@ def test_an_excerpt_has_its_own_audio(tmp_path: Path) -> None:
         with av.open(str(tmp_path / name)) as file:
             assert [frame.time for frame in file.decode(video=0)] == pytest.approx([i / 10 for i in range(10)])
         with av.open(str(tmp_path / name)) as file:
-            heard = np.concatenate([frame.to_ndarray()[0] for frame in file.decode(audio=0)])
+            output_samples = np.concatenate([frame.to_ndarray()[0] for frame in file.decode(audio=0)])
             rate = file.streams.audio[0].rate
-        assert len(heard) / rate == pytest.approx(1, abs=0.15)
-        assert np.abs(heard[rate // 5 : rate * 4 // 5]).max() > 0.5
+        assert len(output_samples) / rate == pytest.approx(1, abs=0.15)
+        assert np.abs(output_samples[rate // 5 : rate * 4 // 5]).max() > 0.5

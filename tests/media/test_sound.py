@@ -1,4 +1,4 @@
-"""Sound in the videos that are written: there, whole, in step with the pictures, as it was."""
+"""Audio in written videos: complete, in sync with the frames, and copied where possible."""
 
 from __future__ import annotations
 
@@ -19,24 +19,24 @@ from isomer.media.images.files import write_image
 SIZE = (64, 48)
 RATE = 48_000
 EVENT = 0.1
-"""Seconds for which a flash is seen, and a beep heard."""
-FORMAT_OF = {
+"""Duration of a flash and its beep, in seconds."""
+SAMPLE_FORMATS = {
     **dict.fromkeys(("aac", "ac3", "libmp3lame"), "fltp"),
     **dict.fromkeys(("flac", "mp2", "pcm_s16le"), "s16"),
     "libopus": "flt",
 }
-KIND_OF = {".mp4": "overlay", ".mkv": "overlay", ".mov": "prores", ".webm": "cutout"}
+FORMAT_BY_SUFFIX = {".mp4": "overlay", ".mkv": "overlay", ".mov": "prores", ".webm": "cutout"}
 
 
 def beeps(events: Sequence[float], start: float, end: float, channels: int) -> NDArray[np.float32]:
-    """Sound from second `start` to `end`, float32 [channels, samples], which is silent but at the events."""
+    """Audio from second `start` to `end`, float32 [channels, samples], which is silent but at the events."""
     time = np.arange(round(start * RATE), round(end * RATE)) / RATE
-    is_heard = np.any([(event <= time) & (time < event + EVENT) for event in events], axis=0)
-    wave = np.where(is_heard, np.sin(2 * np.pi * 1000 * time), 0) * 0.5
+    is_beep = np.any([(event <= time) & (time < event + EVENT) for event in events], axis=0)
+    wave = np.where(is_beep, np.sin(2 * np.pi * 1000 * time), 0) * 0.5
     return np.repeat(wave[None], channels, axis=0).astype(np.float32)
 
 
-def film(
+def write_video(
     path: Path,
     events: Sequence[float],
     times: Sequence[float],
@@ -47,25 +47,25 @@ def film(
     offset: float = 0,
     default: int = 0,
 ) -> Path:
-    """Write pictures that are white at the events and else black, and tracks of sound with a beep at each.
+    """Write a black video with a white flash and a beep at each event.
 
     Args:
-        path: of the file.
-        events: seconds at which something happens.
-        times: seconds at which the pictures are shown.
-        codec: of the sound.
-        layouts: of the tracks of sound; none for no sound.
-        spans: seconds from and to which there is sound, piece by piece.
-        offset: second of the file's clock that is the pictures' 0.
-        default: the track that players take.
+        path: Path of the file.
+        events: Times of the flashes and beeps in seconds.
+        times: Times of the frames in seconds.
+        codec: Audio codec.
+        layouts: Channel layout of each audio track; empty for no audio.
+        spans: Start and end of each piece of audio in seconds.
+        offset: Seconds added to all timestamps.
+        default: Index of the default audio track.
     """
     with av.open(str(path), "w") as file:
         video = file.add_stream("libx264", rate=25, options={"preset": "ultrafast"})
         video.width, video.height, video.pix_fmt = *SIZE, "yuv420p"
         video.codec_context.time_base = Fraction(1, 1000)
-        tracks = [file.add_stream(codec, rate=RATE, layout=layout, format=FORMAT_OF[codec]) for layout in layouts]
-        for number, track in enumerate(tracks):
-            track.disposition = int(number == default)
+        tracks = [file.add_stream(codec, rate=RATE, layout=layout, format=SAMPLE_FORMATS[codec]) for layout in layouts]
+        for track_index, track in enumerate(tracks):
+            track.disposition = int(track_index == default)
         for time in times:
             is_white = any(event <= time + 1e-9 < event + EVENT for event in events)
             image = np.full((SIZE[1], SIZE[0], 3), 255 * is_white, np.uint8)
@@ -73,36 +73,36 @@ def film(
             picture.pts, picture.time_base = round((time + offset) * 1000), Fraction(1, 1000)
             file.mux(video.encode(picture))
         file.mux(video.encode(None))
-        for number, track in enumerate(tracks):
+        for track_index, track in enumerate(tracks):
             channels = len(track.layout.channels)
             for start, end in spans:
-                wave = beeps(events, start, end, channels) * (number == default)
-                for at in range(0, wave.shape[1], 960):
-                    block = wave[:, at : at + 960]
-                    frame = sound_frame(block, FORMAT_OF[codec], track.layout.name)
-                    frame.pts = round((start + offset) * RATE) + at
+                wave = beeps(events, start, end, channels) * (track_index == default)
+                for position in range(0, wave.shape[1], 960):
+                    block = wave[:, position : position + 960]
+                    frame = audio_frame(block, SAMPLE_FORMATS[codec], track.layout.name)
+                    frame.pts = round((start + offset) * RATE) + position
                     frame.time_base = Fraction(1, RATE)
                     file.mux(track.encode(frame))
             file.mux(track.encode(None))
     return path
 
 
-def sound_frame(block: NDArray[np.float32], kind: str, layout: str) -> av.AudioFrame:
-    samples = np.ascontiguousarray(block if kind.endswith("p") else block.T.reshape(1, -1))
-    if kind == "s16":
+def audio_frame(block: NDArray[np.float32], sample_format: str, layout: str) -> av.AudioFrame:
+    samples = np.ascontiguousarray(block if sample_format.endswith("p") else block.T.reshape(1, -1))
+    if sample_format == "s16":
         samples = (samples * 32767).astype(np.int16)
-    frame = av.AudioFrame.from_ndarray(samples, kind, layout)
+    frame = av.AudioFrame.from_ndarray(samples, sample_format, layout)
     frame.sample_rate = RATE
     return frame
 
 
-def every(seconds: float, end: float = 2) -> list[float]:
+def frame_times(seconds: float, end: float = 2) -> list[float]:
     return list(takewhile(lambda time: time < end - 1e-6, (round(index * seconds, 6) for index in count())))
 
 
 def write(video: Path, suffix: str, stride: int = 1, audio: bool = True) -> Path:
-    """Write an output with a picture for every `stride`-th frame."""
-    output = OUTPUT_FORMATS[KIND_OF[suffix]]
+    """Write an output with a frame for every `stride`-th frame."""
+    output = OUTPUT_FORMATS[FORMAT_BY_SUFFIX[suffix]]
     source = open_frames(video, audio=audio)
     with open_output(output, video.with_name(f"out{suffix}"), source) as writer:
         for frame in source:
@@ -111,12 +111,12 @@ def write(video: Path, suffix: str, stride: int = 1, audio: bool = True) -> Path
     return writer.path
 
 
-def heard(path: Path) -> list[float]:
-    """Seconds at which beeps begin, as a player hears them: the file's edit list is followed."""
+def beep_times(path: Path) -> list[float]:
+    """Return the start times of the beeps in seconds, after the file's edit list is applied."""
     samples, starts = [], []
     with av.open(str(path)) as file:
         for frame in file.decode(audio=0):
-            if frame.time is None:  # of what a decoder makes up
+            if frame.time is None:  # samples that the decoder added
                 continue
             block = frame.to_ndarray().astype(np.float64)
             block = block.reshape(-1, len(frame.layout.channels)).T if not frame.format.is_planar else block
@@ -128,24 +128,24 @@ def heard(path: Path) -> list[float]:
     return [] if not loud.size else [loud[0], *loud[1:][np.diff(loud) > EVENT / 2]]
 
 
-def seen(path: Path) -> list[float]:
-    """Seconds of the file's clock at which flashes begin."""
-    found, was_white = [], False
+def flash_times(path: Path) -> list[float]:
+    """Return the start times of the flashes in seconds."""
+    times, was_white = [], False
     with av.open(str(path)) as file:
         for picture in file.decode(video=0):
             is_white = picture.to_ndarray(format="gray").mean() > 100
             if is_white and not was_white:
-                found.append(picture.time)
+                times.append(picture.time)
             was_white = is_white
-    return found
+    return times
 
 
-def assert_in_step(path: Path, events: Sequence[float], tolerance: float = 0.003) -> None:
-    assert np.abs(np.array(heard(path)) - seen(path)).max() < tolerance
-    assert np.abs(np.array(heard(path)) - events).max() < tolerance
+def assert_in_sync(path: Path, events: Sequence[float], tolerance: float = 0.003) -> None:
+    assert np.abs(np.array(beep_times(path)) - flash_times(path)).max() < tolerance
+    assert np.abs(np.array(beep_times(path)) - events).max() < tolerance
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize(
     ("container", "codec"),
     [
@@ -157,14 +157,14 @@ def assert_in_step(path: Path, events: Sequence[float], tolerance: float = 0.003
         (".ts", "aac"),
     ],
 )
-def test_sound_is_in_step(tmp_path: Path, suffix: str, container: str, codec: str) -> None:
+def test_audio_is_in_sync(tmp_path: Path, suffix: str, container: str, codec: str) -> None:
     events = [0.4, 1.2]
-    path = write(film(tmp_path / f"clip{container}", events, every(0.04), codec=codec), suffix)
-    assert_in_step(path, events, tolerance=0.025 if codec == "mp2" else 0.003)
+    path = write(write_video(tmp_path / f"clip{container}", events, frame_times(0.04), codec=codec), suffix)
+    assert_in_sync(path, events, tolerance=0.025 if codec == "mp2" else 0.003)
     with av.open(str(path)) as file:
-        (sound,) = file.streams.audio
+        (audio_stream,) = file.streams.audio
         assert float(file.duration / av.time_base) == pytest.approx(2, abs=0.1)
-        assert len(sound.layout.channels) == 1
+        assert len(audio_stream.layout.channels) == 1
 
 
 @pytest.mark.parametrize(
@@ -184,85 +184,95 @@ def test_sound_is_in_step(tmp_path: Path, suffix: str, container: str, codec: st
         (".webm", "aac", "opus"),
     ],
 )
-def test_sound_is_copied_where_the_container_takes_it(tmp_path: Path, suffix: str, codec: str, expected: str) -> None:
-    video = film(tmp_path / "clip.mkv", [0.4], every(0.04), codec=codec)
+def test_audio_is_copied_where_the_container_takes_it(tmp_path: Path, suffix: str, codec: str, expected: str) -> None:
+    video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.04), codec=codec)
     path = write(video, suffix)
     with av.open(str(video)) as before, av.open(str(path)) as after:
         assert after.streams.audio[0].codec_context.codec.canonical_name == expected
         if codec.endswith(expected):
-            original, kept = (b"".join(map(bytes, file.demux(audio=0))) for file in (before, after))
-            assert original.endswith(kept)
-            assert len(kept) > 0.95 * len(original)  # what is before the first picture goes where it cannot stay
+            original, copied = (b"".join(map(bytes, file.demux(audio=0))) for file in (before, after))
+            assert original.endswith(copied)
+            assert len(copied) > 0.95 * len(original)  # audio before the first frame may be dropped
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
-def test_pictures_of_any_duration(tmp_path: Path, suffix: str) -> None:
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_audio_is_in_sync_at_a_variable_frame_rate(tmp_path: Path, suffix: str) -> None:
     times = [0, 0.04, 0.3, 0.5, 0.52, 0.54, 0.9, 1.3, 1.35, 1.5, 1.9]
-    assert_in_step(write(film(tmp_path / "clip.mkv", [0.5, 1.3], times), suffix), [0.5, 1.3])
+    assert_in_sync(write(write_video(tmp_path / "clip.mkv", [0.5, 1.3], times), suffix), [0.5, 1.3])
 
 
 @pytest.mark.parametrize("stride", [2, 5])
-def test_some_frames_only(tmp_path: Path, stride: int) -> None:
-    assert_in_step(write(film(tmp_path / "clip.mp4", [0.4, 1.2], every(0.04)), ".mp4", stride), [0.4, 1.2])
+def test_audio_is_in_sync_with_a_stride(tmp_path: Path, stride: int) -> None:
+    assert_in_sync(write(write_video(tmp_path / "clip.mp4", [0.4, 1.2], frame_times(0.04)), ".mp4", stride), [0.4, 1.2])
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize("codec", ["aac", "libopus", "pcm_s16le"])
 @pytest.mark.parametrize("start", [-0.5, 0.3])
-def test_sound_that_begins_before_or_after_the_pictures(tmp_path: Path, suffix: str, codec: str, start: float) -> None:
-    video = film(tmp_path / "clip.mkv", [-0.3, 0.8], every(0.04), codec=codec, spans=[(start, 2)], offset=1)
-    assert_in_step(write(video, suffix), [0.8], tolerance=0.005)
+def test_audio_that_begins_before_or_after_the_video_is_in_sync(
+    tmp_path: Path, suffix: str, codec: str, start: float
+) -> None:
+    video = write_video(
+        tmp_path / "clip.mkv", [-0.3, 0.8], frame_times(0.04), codec=codec, spans=[(start, 2)], offset=1
+    )
+    assert_in_sync(write(video, suffix), [0.8], tolerance=0.005)
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize("codec", ["aac", "pcm_s16le"])
-def test_gaps_stay(tmp_path: Path, suffix: str, codec: str) -> None:
-    video = film(tmp_path / "clip.mkv", [0.2, 1.6], every(0.04), codec=codec, spans=[(0, 0.5), (1.5, 2)])
-    assert_in_step(write(video, suffix), [0.2, 1.6], tolerance=0.03)
+def test_gaps_in_the_audio_are_kept(tmp_path: Path, suffix: str, codec: str) -> None:
+    video = write_video(tmp_path / "clip.mkv", [0.2, 1.6], frame_times(0.04), codec=codec, spans=[(0, 0.5), (1.5, 2)])
+    assert_in_sync(write(video, suffix), [0.2, 1.6], tolerance=0.03)
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize("layout", ["mono", "stereo", "5.1", "5.1(side)"])
-def test_channels_stay(tmp_path: Path, suffix: str, layout: str) -> None:
-    path = write(film(tmp_path / "clip.mkv", [0.4], every(0.04), codec="pcm_s16le", layouts=[layout]), suffix)
+def test_the_number_of_channels_is_kept(tmp_path: Path, suffix: str, layout: str) -> None:
+    path = write(
+        write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.04), codec="pcm_s16le", layouts=[layout]), suffix
+    )
     with av.open(str(path)) as file:
         assert file.streams.audio[0].layout.nb_channels == av.AudioLayout(layout).nb_channels
-    assert_in_step(path, [0.4])
+    assert_in_sync(path, [0.4])
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 def test_channels_may_have_another_order(tmp_path: Path, suffix: str) -> None:
     """With the sides before the back, as QuickTime may have them, PyAV's layout aborts the process."""
-    video = film(tmp_path / "clip.mov", [0.4], every(0.04), codec="pcm_s16le", layouts=["7.1"])
-    usual, other = (
+    video = write_video(tmp_path / "clip.mov", [0.4], frame_times(0.04), codec="pcm_s16le", layouts=["7.1"])
+    usual_layout, other_layout = (
         b"chan" + bytes.fromhex(layout) for layout in ("00000000 00010000 0000063f", "00000000 00800008 00000000")
     )
     data = video.read_bytes()
-    assert usual in data
-    video.write_bytes(data.replace(usual, other))
+    assert usual_layout in data
+    video.write_bytes(data.replace(usual_layout, other_layout))
     with av.open(str(write(video, suffix))) as file:
         assert file.streams.audio[0].channels == 8
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize(("codec", "rate"), [("libmp3lame", 8000), ("pcm_s16le", 11111), ("flac", 192_000)])
-def test_any_rate(tmp_path: Path, suffix: str, codec: str, rate: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_audio_of_any_sample_rate_is_in_sync(
+    tmp_path: Path, suffix: str, codec: str, rate: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("test_sound.RATE", rate)
-    path = write(film(tmp_path / "clip.mkv", [0.4, 1.2], every(0.04), codec=codec), suffix)
-    assert_in_step(path, [0.4, 1.2], tolerance=0.005)
+    path = write(write_video(tmp_path / "clip.mkv", [0.4, 1.2], frame_times(0.04), codec=codec), suffix)
+    assert_in_sync(path, [0.4, 1.2], tolerance=0.005)
 
 
-def test_of_several_tracks_the_default_one_is_kept(tmp_path: Path) -> None:
-    video = film(tmp_path / "clip.mkv", [0.4], every(0.04), layouts=["stereo", "mono", "stereo"], default=1)
+def test_only_the_default_audio_track_is_kept(tmp_path: Path) -> None:
+    video = write_video(
+        tmp_path / "clip.mkv", [0.4], frame_times(0.04), layouts=["stereo", "mono", "stereo"], default=1
+    )
     path = write(video, ".mp4")
     with av.open(str(path)) as file:
         assert [track.layout.name for track in file.streams.audio] == ["mono"]
-    assert_in_step(path, [0.4])
+    assert_in_sync(path, [0.4])
 
 
 def test_an_edit_list_is_followed(tmp_path: Path) -> None:
-    """An MP4 whose first half second is edited away, of pictures and sound alike."""
-    video = film(tmp_path / "clip.mp4", [0.2, 1], every(0.04))
+    """An MP4 whose first half second is edited away, of frames and audio alike."""
+    video = write_video(tmp_path / "clip.mp4", [0.2, 1], frame_times(0.04))
     cut = tmp_path / "cut.mp4"
     with av.open(str(video)) as file, av.open(str(cut), "w") as copy:
         streams = {stream.index: copy.add_stream_from_template(stream) for stream in file.streams}
@@ -272,14 +282,14 @@ def test_an_edit_list_is_followed(tmp_path: Path) -> None:
                 packet.pts, packet.dts = packet.pts - shift, packet.dts - shift
                 packet.stream = streams[packet.stream_index]
                 copy.mux(packet)
-    first = next(iter(open_frames(cut)))
-    assert first.time == 0
-    assert_in_step(write(cut, ".mp4"), [0.5], tolerance=0.025)
+    first_frame = next(iter(open_frames(cut)))
+    assert first_frame.time == 0
+    assert_in_sync(write(cut, ".mp4"), [0.5], tolerance=0.025)
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
-def test_nothing_is_said_of_a_video_without_sound(tmp_path: Path, suffix: str) -> None:
-    silent = film(tmp_path / "clip.mp4", [], every(0.04), layouts=[])
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_a_video_without_audio_causes_no_warning(tmp_path: Path, suffix: str) -> None:
+    silent = write_video(tmp_path / "clip.mp4", [], frame_times(0.04), layouts=[])
     images = tmp_path / "images"
     images.mkdir()
     for name in "ab":
@@ -291,13 +301,13 @@ def test_nothing_is_said_of_a_video_without_sound(tmp_path: Path, suffix: str) -
                 assert not file.streams.audio
 
 
-def test_no_audio(tmp_path: Path) -> None:
-    with av.open(str(write(film(tmp_path / "clip.mp4", [0.4], every(0.04)), ".mp4", audio=False))) as file:
+def test_audio_can_be_left_out(tmp_path: Path) -> None:
+    with av.open(str(write(write_video(tmp_path / "clip.mp4", [0.4], frame_times(0.04)), ".mp4", audio=False))) as file:
         assert not file.streams.audio
 
 
-def garbled(path: Path, video: Path, start: float) -> Path:
-    """A copy of a video with nonsense in place of its sound from a second on."""
+def garble_audio(path: Path, video: Path, start: float) -> Path:
+    """Copy a video with random bytes in place of its audio from second `start` on."""
     rng = np.random.default_rng(0)
     with av.open(str(video)) as file, av.open(str(path), "w") as copy:
         streams = {stream.index: copy.add_stream_from_template(stream) for stream in file.streams}
@@ -315,9 +325,11 @@ def garbled(path: Path, video: Path, start: float) -> Path:
     return path
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
-def test_sound_that_cannot_be_decoded_is_left_out_with_one_line(tmp_path: Path, suffix: str) -> None:
-    video = garbled(tmp_path / "bad.mkv", film(tmp_path / "clip.mkv", [0.4], every(0.04), codec="ac3"), -1)
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_undecodable_audio_is_left_out_with_one_warning(tmp_path: Path, suffix: str) -> None:
+    video = garble_audio(
+        tmp_path / "bad.mkv", write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.04), codec="ac3"), -1
+    )
     with pytest.warns(UserWarning, match="audio") as caught:
         path = write(video, suffix)
     assert [str(w.message) for w in caught] == ["bad.mkv: its audio cannot be decoded; the outputs have none"]
@@ -326,26 +338,26 @@ def test_sound_that_cannot_be_decoded_is_left_out_with_one_line(tmp_path: Path, 
         assert len(list(file.decode(video=0))) == 50
 
 
-@pytest.mark.parametrize("suffix", KIND_OF)
-def test_sound_that_is_damaged_midway_is_kept_up_to_there(tmp_path: Path, suffix: str) -> None:
-    whole = film(tmp_path / "clip.mkv", [0.4, 1.7], every(0.04), codec="ac3")
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_audio_is_kept_up_to_the_damage(tmp_path: Path, suffix: str) -> None:
+    intact = write_video(tmp_path / "clip.mkv", [0.4, 1.7], frame_times(0.04), codec="ac3")
     with pytest.warns(UserWarning, match="audio") as caught:
-        path = write(garbled(tmp_path / "bad.mkv", whole, 1.2), suffix)
+        path = write(garble_audio(tmp_path / "bad.mkv", intact, 1.2), suffix)
     assert [str(w.message) for w in caught] == ["bad.mkv: some of its audio cannot be decoded and is left out"]
-    assert heard(path) == pytest.approx([0.4], abs=0.003)
+    assert beep_times(path) == pytest.approx([0.4], abs=0.003)
 
 
-def test_a_clock_that_jumps_does_so_for_pictures_and_sound(tmp_path: Path) -> None:
-    parts = [film(tmp_path / f"{at}.ts", [0.4], every(0.04), offset=at) for at in (1, 500)]
-    joined = tmp_path / "joined.ts"
-    joined.write_bytes(b"".join(part.read_bytes() for part in parts))
-    path = write(joined, ".mp4")
-    assert len(heard(path)) == 2
-    assert np.abs(np.array(heard(path)) - seen(path)).max() < 0.05
+def test_audio_stays_in_sync_across_a_timestamp_jump(tmp_path: Path) -> None:
+    parts = [write_video(tmp_path / f"{offset}.ts", [0.4], frame_times(0.04), offset=offset) for offset in (1, 500)]
+    joined_path = tmp_path / "joined.ts"
+    joined_path.write_bytes(b"".join(part.read_bytes() for part in parts))
+    path = write(joined_path, ".mp4")
+    assert len(beep_times(path)) == 2
+    assert np.abs(np.array(beep_times(path)) - flash_times(path)).max() < 0.05
 
 
-def test_the_same_sound_gives_the_same_bytes(tmp_path: Path) -> None:
-    video = film(tmp_path / "clip.mkv", [0.4], every(0.04), codec="mp2")
+def test_the_same_audio_gives_the_same_bytes(tmp_path: Path) -> None:
+    video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.04), codec="mp2")
     for suffix in (".mp4", ".webm"):
         assert write(video, suffix).read_bytes() == write(video, suffix).read_bytes()
 
