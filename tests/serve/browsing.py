@@ -1,4 +1,4 @@
-"""A real browser, and what a person does in it."""
+"""Helpers that start a real browser and operate the page."""
 
 from __future__ import annotations
 
@@ -103,7 +103,7 @@ def go_to_frame(browser: Any, frame: int) -> None:
 
 
 def set_control(browser: Any, name: str, value: object) -> None:
-    """Give a control a value, as a user does who then lets it go."""
+    """Set the value of a control and fire its input and change events."""
     browser.execute_script(
         """
         const control = document.getElementById(arguments[0]);
@@ -118,7 +118,7 @@ def set_control(browser: Any, name: str, value: object) -> None:
 
 
 def find_rectangle(browser: Any, name: str) -> dict[str, float]:
-    """Return where an element is in the window, as it is enlarged."""
+    """Return the rectangle of an element in the window, zoom included."""
     return browser.execute_script("return document.getElementById(arguments[0]).getBoundingClientRect().toJSON()", name)
 
 
@@ -187,5 +187,5 @@ def await_file(browser: Any, folder: Path, before: set[Path]) -> Path:
 
 
 def errors(browser: Any) -> list[str]:
-    """Return what went wrong in scripts of the page."""
+    """Return the errors in the browser's console."""
     return [entry["message"] for entry in browser.get_log("browser") if entry["level"] == "SEVERE"]

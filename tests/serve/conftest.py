@@ -49,7 +49,7 @@ def start(tmp_path: Path) -> Iterator[Start]:
 
     clients: list[TestClient] = []
 
-    def started(
+    def start_server(
         segment: Callable[..., Any] = segment,
         *,
         folder: Path = tmp_path / "jobs",
@@ -61,6 +61,6 @@ def start(tmp_path: Path) -> Iterator[Start]:
         clients.append(client)
         return client.__enter__()
 
-    yield started
+    yield start_server
     for client in clients:
         client.__exit__(None, None, None)

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import stand_ins
-from serving import JobQueue, listening
+from serving import JobQueue, serve_queue
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -17,7 +17,9 @@ from isomer.serve.options import Limits
 class Server:
     """A server that can be stopped and started again, at the same address, with its jobs; a context manager."""
 
-    def __init__(self, folder: Path, segment: Callable[..., Any] = stand_ins.seeing, token: str | None = None) -> None:
+    def __init__(
+        self, folder: Path, segment: Callable[..., Any] = stand_ins.segment_bright, token: str | None = None
+    ) -> None:
         self._folder, self._segment, self._token = folder, segment, token
         self._stack = ExitStack()
         self.address = "http://127.0.0.1:0"
@@ -32,7 +34,7 @@ class Server:
     def start(self) -> None:
         queue = JobQueue(self._folder, Limits(), VideoOptions(), self._segment)
         port = int(self.address.rpartition(":")[2])
-        self.address = self._stack.enter_context(listening(queue, self._token, port))
+        self.address = self._stack.enter_context(serve_queue(queue, self._token, port))
 
     def stop(self) -> None:
         self._stack.close()

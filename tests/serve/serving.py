@@ -1,4 +1,4 @@
-"""Clips, servers and what clients of theirs do."""
+"""Test clips, servers and client helpers."""
 
 from __future__ import annotations
 
@@ -97,23 +97,23 @@ def encode_with_tone(path: Path, fps: int = 25) -> Path:
 
 
 @contextmanager
-def served(app: ASGIApp, connections: int = 128, port: int = 0) -> Iterator[tuple[str, int]]:
+def serve_app(app: ASGIApp, connections: int = 128, port: int = 0) -> Iterator[tuple[str, int]]:
     """Serve an application on a real socket, for what a test client does not do; yields host and port."""
-    bound = socket.create_server(("127.0.0.1", port))
+    listener = socket.create_server(("127.0.0.1", port))
     server = uvicorn.Server(create_config(app, connections))
-    thread = threading.Thread(target=server.run, kwargs={"sockets": [bound]})
+    thread = threading.Thread(target=server.run, kwargs={"sockets": [listener]})
     thread.start()
     try:
-        yield bound.getsockname()
+        yield listener.getsockname()
     finally:
         server.should_exit = True
         thread.join()
 
 
 @contextmanager
-def listening(queue: JobQueue, token: str | None = None, port: int = 0) -> Iterator[str]:
+def serve_queue(queue: JobQueue, token: str | None = None, port: int = 0) -> Iterator[str]:
     """Serve a queue on a real socket; yields the address."""
-    with served(create_app(queue, token=token), port=port) as (host, port):
+    with serve_app(create_app(queue, token=token), port=port) as (host, port):
         yield f"http://{host}:{port}"
 
 
@@ -140,7 +140,7 @@ def job_folders(folder: Path) -> list[str]:
     return [entry.name for entry in (folder / "jobs").iterdir() if entry.is_dir()]
 
 
-def unzipped(data: bytes) -> dict[str, bytes]:
+def unzip(data: bytes) -> dict[str, bytes]:
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         assert archive.testzip() is None
         return {name: archive.read(name) for name in archive.namelist()}
@@ -150,7 +150,7 @@ def gray(data: bytes) -> NDArray[np.uint8]:
     return cv2.imdecode(np.frombuffer(data, np.uint8), cv2.IMREAD_UNCHANGED)
 
 
-def decoded(data: bytes, pixel_format: str = "rgb24") -> list[NDArray[np.uint8]]:
+def decode_video(data: bytes, pixel_format: str = "rgb24") -> list[NDArray[np.uint8]]:
     with av.open(io.BytesIO(data)) as container:
         return [frame.to_ndarray(format=pixel_format) for frame in container.decode(video=0)]
 

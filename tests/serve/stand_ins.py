@@ -25,24 +25,26 @@ from isomer.serve.worker_process import Report
 
 
 def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    for done in range(4):
-        report(done, 3)
+    for frames_done in range(4):
+        report(frames_done, 3)
     (folder / "preview.mp4").write_bytes(b"preview")
     return JobSummary(3, 96, 64, 25.0, None)
 
 
 def noisy(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Leave maps that hardly compress."""
+    """Store probability maps of noise, which hardly compress."""
     random = np.random.default_rng(0)
-    return _finding(folder, limits, lambda image: random.integers(0, 256, image.shape[:2], np.uint8))
+    return _segment_with(folder, limits, lambda image: random.integers(0, 256, image.shape[:2], np.uint8))
 
 
-def seeing(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Find what is bright."""
-    return _finding(folder, limits, lambda image: np.where(image.max(2) > 150, 255, 0).astype(np.uint8))
+def segment_bright(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Segment the bright pixels."""
+    return _segment_with(folder, limits, lambda image: np.where(image.max(2) > 150, 255, 0).astype(np.uint8))
 
 
-def _finding(folder: Path, limits: Limits, find: Callable[[NDArray[np.uint8]], NDArray[np.uint8]]) -> JobSummary:
+def _segment_with(
+    folder: Path, limits: Limits, predict: Callable[[NDArray[np.uint8]], NDArray[np.uint8]]
+) -> JobSummary:
     source = open_upload(folder, limits, audio=True)
     times = []
     with (
@@ -50,9 +52,9 @@ def _finding(folder: Path, limits: Limits, find: Callable[[NDArray[np.uint8]], N
         open_output(create_preview_format(source), folder / "preview.mp4", source) as writer,
     ):
         for frame in source:
-            levels = find(frame.image)
-            store_map(FrameTime(frame.index, frame.time), levels)
-            writer.write(render_preview(frame, source, levels, "map"))
+            probability = predict(frame.image)
+            store_map(FrameTime(frame.index, frame.time), probability)
+            writer.write(render_preview(frame, source, probability, "map"))
             times.append(frame.time)
     (folder / "times.json").write_text(json.dumps({"times": times}))
     return JobSummary(len(times), *source.size, float(source.fps), None)
@@ -72,8 +74,8 @@ def dying_at_first(folder: Path, options: VideoOptions, limits: Limits, report: 
     return quick(folder, options, limits, report)
 
 
-def telling(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Fail with the quality that was asked for."""
+def fail_with_quality(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Fail with a message that names the requested quality."""
     raise InputError(f"quality {options.quality}, size {options.preset_values.size}")
 
 
@@ -81,8 +83,8 @@ def faulty(folder: Path, options: VideoOptions, limits: Limits, report: Report) 
     raise ZeroDivisionError("a secret of the server")
 
 
-def filling(*_: object) -> None:
-    """Meet a full disk."""
+def fail_with_full_disk(*_: object) -> None:
+    """Fail as on a full disk."""
     try:
         Path("/dev/full").write_bytes(b"x")
     except OSError as error:
@@ -94,10 +96,10 @@ def dying_at_load(options: VideoOptions, report: Report) -> None:
 
 
 def slow(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Find what is bright, a while after the first frame."""
+    """Segment the bright pixels, 3 s after reporting the first frame."""
     report(1, 10)
     time.sleep(3)
-    return seeing(folder, options, limits, report)
+    return segment_bright(folder, options, limits, report)
 
 
 def checking_slowly(folder: Path, limits: Limits, report: Report) -> None:

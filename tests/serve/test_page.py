@@ -28,12 +28,12 @@ from PIL import Image
 from restarting import Server
 from serving import encode_images, two_squares
 
-ORANGE, BLUE, NOTHING = (66 / 192, 60 / 128), (152 / 192, 70 / 128), (20 / 192, 110 / 128)
+ORANGE, BLUE, BACKGROUND = (66 / 192, 60 / 128), (152 / 192, 70 / 128), (20 / 192, 110 / 128)
 WHITE, BLACK = [255, 255, 255], [0, 0, 0]
 
 
 @pytest.mark.parametrize("browser", SCREENS, indirect=True)
-def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
+def test_a_video_is_uploaded_edited_and_downloaded_across_restarts(browser: Any, tmp_path: Path) -> None:
     """Upload, trim, choose, correct, give a background, download; the server stops and starts in between."""
     width = browser.execute_script("return screen.width")
     folder = tmp_path / "downloads"
@@ -61,7 +61,7 @@ def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
         server.restart()
         go_to_frame(browser, 5)  # the 15th of the file
         choose_view(browser, "mask")
-        for point, color in ((ORANGE, WHITE), (BLUE, WHITE), (NOTHING, BLACK)):
+        for point, color in ((ORANGE, WHITE), (BLUE, WHITE), (BACKGROUND, BLACK)):
             until_pixel(browser, point, color)
         browser.execute_script("document.querySelector('#objects-found button:nth-child(2)').click()")
         until_pixel(browser, BLUE, BLACK)
@@ -95,7 +95,7 @@ def test_from_a_video_to_its_result(browser: Any, tmp_path: Path) -> None:
         assert not [error for error in errors(browser) if "ERR_CONNECTION" not in error]
 
 
-def test_the_clicked_frame_changes_before_the_preview_is_there(browser: Any, tmp_path: Path) -> None:
+def test_the_clicked_frame_changes_before_the_preview_arrives(browser: Any, tmp_path: Path) -> None:
     with Server(tmp_path / "jobs") as server:
         open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
         go_to_frame(browser, 15)
@@ -123,6 +123,6 @@ def test_a_shot_is_redrawn_with_progress(browser: Any, tmp_path: Path) -> None:
         until(browser, f"{state} === '1 correction'")
         go_to_frame(browser, 15)
         choose_view(browser, "mask")
-        for point, color in ((ORANGE, WHITE), (NOTHING, BLACK)):
+        for point, color in ((ORANGE, WHITE), (BACKGROUND, BLACK)):
             until_pixel(browser, point, color)
         assert not errors(browser)

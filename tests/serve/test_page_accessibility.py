@@ -1,4 +1,4 @@
-"""The page without a mouse and without eyes."""
+"""The page with a keyboard and with a screen reader."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import stand_ins
 from browsing import choose_view, go_to_frame, is_shown, open_video, until, until_pixel, webdriver
-from serving import JobQueue, encode_images, listening, two_squares
+from serving import JobQueue, encode_images, serve_queue, two_squares
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -19,8 +19,8 @@ AXE = Path(__file__).resolve().parents[2] / "node_modules" / "axe-core" / "axe.m
 
 @pytest.fixture
 def address(tmp_path: Path) -> Iterator[str]:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address:
         yield address
 
 
@@ -47,10 +47,10 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     assert focus(browser) == "player-name"
 
     # No part of the page announces every frame.
-    live = (
+    live_regions = (
         "document.querySelectorAll('#player output, #player [aria-live], #player [role=status], #player [role=alert]')"
     )
-    assert browser.execute_script(f"return [...{live}].map(({{ id }}) => id)") == ["correction-state"]
+    assert browser.execute_script(f"return [...{live_regions}].map(({{ id }}) => id)") == ["correction-state"]
 
     choose_view(browser, "mask")
     go_to_frame(browser, 4)

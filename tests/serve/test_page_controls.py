@@ -28,7 +28,7 @@ from browsing import (
     until,
     webdriver,
 )
-from serving import JobQueue, encode, encode_images, encode_with_tone, listening, two_squares
+from serving import JobQueue, encode, encode_images, encode_with_tone, serve_queue, two_squares
 
 from isomer.media.images.files import encode_image
 from isomer.options import QUALITY_PRESETS, VideoOptions
@@ -39,13 +39,13 @@ KEYS = webdriver.Keys
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A server that finds what is bright."""
-    queue = JobQueue(tmp_path_factory.mktemp("controls") / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address:
+    """A server that segments the bright pixels."""
+    queue = JobQueue(tmp_path_factory.mktemp("controls") / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address:
         yield address
 
 
-def white(browser: Any) -> int:
+def count_white(browser: Any) -> int:
     """Count the white pixels of the picture's middle row, which is 96 pixels wide."""
     row = read_pixels(browser, [((x + 0.5) / 96, 0.5) for x in range(96)])
     assert all(pixel in ([0, 0, 0], [255, 255, 255]) for pixel in row)
@@ -56,28 +56,30 @@ def test_adjustments_show_at_once_and_are_downloaded(browser: Any, address: str,
     open_video(browser, address, clip)
     go_to_frame(browser, 5)
     choose_view(browser, "mask")
-    width = white(browser)
+    width = count_white(browser)
     widths = []
     for name in ("grow", "shrink"):
         set_control(browser, name, 3)
-        widths.append(white(browser))
+        widths.append(count_white(browser))
         browser.execute_script("document.getElementById('reset').click()")
     assert widths == [width + 6, width - 6]  # the middle row of a square
-    assert white(browser) == width
+    assert count_white(browser) == width
     set_control(browser, "min_area", 5000)
-    assert white(browser) == 0
+    assert count_white(browser) == 0
 
     for edges in ("map", "matte"):
         set_control(browser, "edges", edges)
         until(browser, "document.getElementById('correction-state').textContent === ''")
         path = download(browser, tmp_path / "downloads", "cutouts")
         assert path.name.startswith("square_cutouts")
-        asked = f"performance.getEntriesByType('resource').some(({{ name }}) => /cutouts.*edges={edges}/.test(name))"
-        assert browser.execute_script(f"return {asked}")
+        was_requested = (
+            f"performance.getEntriesByType('resource').some(({{ name }}) => /cutouts.*edges={edges}/.test(name))"
+        )
+        assert browser.execute_script(f"return {was_requested}")
 
 
 @pytest.mark.parametrize("aspect", ["1/1", "3/2"])
-def test_a_part_of_the_picture_is_chosen_by_a_box(
+def test_a_crop_is_chosen_by_dragging_a_box(
     browser: Any, address: str, clip: Path, tmp_path: Path, aspect: str
 ) -> None:
     video = tmp_path / "clip.mp4"
@@ -96,13 +98,15 @@ def test_a_part_of_the_picture_is_chosen_by_a_box(
     drag(browser, "crop", (0.25, 0.25), (0.76, 0.76))
     browser.find_element("id", "begin").click()
     until(browser, is_shown("player"))
-    sent = "performance.getEntriesByType('resource').map(({ name }) => /crop=([^&]*)/.exec(name)?.[1]).find(Boolean)"
-    x, y, width, height = map(int, until(browser, sent).split("%2C"))
+    crop_query = (
+        "performance.getEntriesByType('resource').map(({ name }) => /crop=([^&]*)/.exec(name)?.[1]).find(Boolean)"
+    )
+    x, y, width, height = map(int, until(browser, crop_query).split("%2C"))
     assert (x, y) == (pytest.approx(24, abs=1), pytest.approx(16, abs=1))
     assert (width, height) == (pytest.approx(48, abs=2), pytest.approx(32, abs=2))
 
 
-def test_a_picture_or_a_video_is_the_background(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
+def test_an_image_or_a_video_can_be_the_background(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
     colors = {"red.png": [250, 10, 20], "blue.mp4": [20, 40, 230]}
     images = {name: np.full((64, 64, 3), color, np.uint8) for name, color in colors.items()}
     (tmp_path / "red.png").write_bytes(encode_image(images["red.png"]))
@@ -130,14 +134,14 @@ def until_near(browser: Any, point: tuple[float, float], color: list[int]) -> No
         time.sleep(0.05)
 
 
-def test_a_box_and_tools_correct(browser: Any, address: str, tmp_path: Path) -> None:
+def test_box_add_and_remove_tools_create_corrections(browser: Any, address: str, tmp_path: Path) -> None:
     open_video(browser, address, encode_images(tmp_path / "two.mp4", two_squares(10)))
     corrections = "fetch(`v1/jobs/${location.hash.slice(1)}`).then((response) => response.json())"
     go_to_frame(browser, 5)
-    for number, (tool, end) in enumerate((("box", (0.2, 0.3)), ("add", None), ("remove", None)), start=1):
+    for count, (tool, end) in enumerate((("box", (0.2, 0.3)), ("add", None), ("remove", None)), start=1):
         browser.execute_script("document.querySelector(`[name=tool][value=${arguments[0]}]`).click()", tool)
         click_picture(browser, 0.6, 0.8, to=end)
-        until(browser, f"document.getElementById('correction-state').textContent.startsWith('{number} ')")
+        until(browser, f"document.getElementById('correction-state').textContent.startsWith('{count} ')")
         correction = browser.execute_script(f"return {corrections}")["corrections"][-1]
         assert correction["frame"] == 5
         expected = [0.2, 0.3, 0.4, 0.5] if tool == "box" else [0.6, 0.8]
@@ -152,7 +156,7 @@ def flatten(values: list[Any]) -> list[float]:
     return values[0] if isinstance(values[0], list) else values
 
 
-def test_a_picture_that_is_enlarged_is_corrected_where_it_is_clicked(browser: Any, address: str, clip: Path) -> None:
+def test_a_zoomed_frame_is_corrected_at_the_clicked_point(browser: Any, address: str, clip: Path) -> None:
     open_video(browser, address, clip)
     go_to_frame(browser, 5)
     width = find_rectangle(browser, "picture")["width"]
@@ -165,7 +169,7 @@ def test_a_picture_that_is_enlarged_is_corrected_where_it_is_clicked(browser: An
 
 
 @pytest.mark.parametrize("focus", ["threshold", "play", "views"])
-def test_shortcuts_work_wherever_was_clicked(browser: Any, address: str, clip: Path, focus: str) -> None:
+def test_shortcuts_work_whichever_control_has_the_focus(browser: Any, address: str, clip: Path, focus: str) -> None:
     open_video(browser, address, clip)
     browser.execute_script("document.getElementById('adjustments').open = true")
     browser.find_element("id", focus).click()
@@ -193,14 +197,14 @@ def test_a_portrait_clip_fills_the_window_and_leaves_room_for_the_controls(
     assert controls["y"] + controls["height"] <= height
 
 
-def test_a_video_with_sound_is_heard(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
+def test_a_video_with_audio_can_be_unmuted(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
     open_video(browser, address, encode_with_tone(tmp_path / "tone.mp4"))
     until(browser, is_shown("sound"))
-    muted = "return document.querySelector('#stage video').muted"
-    assert browser.execute_script(muted)
+    muted_script = "return document.querySelector('#stage video').muted"
+    assert browser.execute_script(muted_script)
     browser.find_element("id", "sound").click()
-    assert not browser.execute_script(muted)
-    open_video(browser, address, clip)  # has none
+    assert not browser.execute_script(muted_script)
+    open_video(browser, address, clip)  # has no audio
     until(browser, "document.getElementById('position').textContent.startsWith('9 ')")
     assert browser.execute_script("return document.getElementById('sound').hidden")
 
@@ -215,30 +219,30 @@ def test_light_and_dark_follow_the_system(browser: Any, address: str, scheme: st
     assert min(levels) > 200 if scheme == "light" else max(levels) < 60
 
 
-def test_the_quality_is_chosen(browser: Any, clip: Path, tmp_path: Path) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(quality="fast"), stand_ins.telling)
-    with listening(queue) as address:
+def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: Path) -> None:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(quality="fast"), stand_ins.fail_with_quality)
+    with serve_queue(queue) as address:
         browser.get(address)
         until(browser, "document.querySelector('[name=quality]:checked')?.value === 'fast'")
-        offered = [radio.get_attribute("value") for radio in browser.find_elements("name", "quality")]
-        assert offered == list(QUALITY_PRESETS)
+        qualities = [radio.get_attribute("value") for radio in browser.find_elements("name", "quality")]
+        assert qualities == list(QUALITY_PRESETS)
         browser.execute_script("document.querySelector('[value=best]').click()")
         choose_video(browser, clip)
         until(browser, is_shown("failure"))
         assert browser.find_element("id", "reason").text.startswith("quality best")
 
 
-def test_controls_begin_as_the_server_was_told(browser: Any, clip: Path, tmp_path: Path) -> None:
+def test_controls_start_with_the_options_of_the_server(browser: Any, clip: Path, tmp_path: Path) -> None:
     options = VideoOptions(threshold=0.3, objects=True)
-    with listening(JobQueue(tmp_path / "jobs", Limits(), options, stand_ins.seeing)) as address:
+    with serve_queue(JobQueue(tmp_path / "jobs", Limits(), options, stand_ins.segment_bright)) as address:
         open_video(browser, address, clip)
         slider = browser.find_element("id", "threshold")
         values = [slider.get_attribute(name) for name in ("min", "max", "step", "value")]
         assert [float(text) for text in values] == [0.01, 0.99, 0.01, 0.3]
         download(browser, tmp_path / "downloads", "overlay")
-        requested = (
+        url_script = (
             "performance.getEntriesByType('resource').map(({ name }) => name).find((name) => /overlay/.test(name))"
         )
-        address = browser.execute_script(f"return {requested}")
+        address = browser.execute_script(f"return {url_script}")
         assert "threshold=0.3&" in address
         assert "objects=true" in address

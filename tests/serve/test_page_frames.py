@@ -1,4 +1,4 @@
-"""Picture, mask, frame number and corrections of the page are of one frame."""
+"""The image, mask, frame number and corrections on the page belong to the same frame."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 import stand_ins
 from browsing import choose_view, click_picture, go_to_frame, open_video, until
 from numpy.typing import NDArray
-from serving import JobQueue, encode_images, listening
+from serving import JobQueue, encode_images, serve_queue
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -42,7 +42,7 @@ READ_FRAME = f"""
 
 
 def draw_number(number: int) -> NDArray[np.uint8]:
-    """Draw a number as stripes, one a bit, bright for 1; a bright line at the top is there in every frame."""
+    """Draw a number as one stripe per bit, bright for 1; every frame has a bright line at the top."""
     width = 24
     image = np.empty((96, BITS * width, 3), np.uint8)
     for bit in range(BITS):
@@ -53,20 +53,20 @@ def draw_number(number: int) -> NDArray[np.uint8]:
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A server that finds what is bright."""
-    queue = JobQueue(tmp_path_factory.mktemp("frames") / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address:
+    """A server that segments the bright pixels."""
+    queue = JobQueue(tmp_path_factory.mktemp("frames") / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address:
         yield address
 
 
-def test_all_that_shows_is_of_one_frame(browser: Any, address: str, tmp_path: Path) -> None:
+def test_image_mask_position_and_corrections_belong_to_one_frame(browser: Any, address: str, tmp_path: Path) -> None:
     clip = encode_images(tmp_path / "numbers.mp4", [draw_number(number) for number in range(FRAMES)])
     open_video(browser, address, clip)
     choose_view(browser, "cutout")
 
     # While it plays, on a computer that is busy: scripts block the page for up to 80 ms.
     browser.set_script_timeout(60)
-    seen = browser.execute_async_script(
+    readings = browser.execute_async_script(
         f"""
         {READ_FRAME}
         const done = arguments[arguments.length - 1];
@@ -80,8 +80,8 @@ def test_all_that_shows_is_of_one_frame(browser: Any, address: str, tmp_path: Pa
         next(0);
         """
     )
-    assert len({number for number, _ in seen}) > 20
-    assert [pair for pair in seen if pair[0] != pair[1]] == []
+    assert len({number for number, _ in readings}) > 20
+    assert [pair for pair in readings if pair[0] != pair[1]] == []
 
     choose_view(browser, "original")
     for _ in range(3):  # a correction lands on the frame that was seen when the picture was clicked

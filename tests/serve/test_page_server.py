@@ -31,7 +31,7 @@ def server(tmp_path: Path) -> Iterator[Server]:
         yield server
 
 
-def test_a_server_that_starts_again_loses_nothing(browser: Any, tmp_path: Path) -> None:
+def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path: Path) -> None:
     with Server(tmp_path / "jobs", stand_ins.slow) as server:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(10)))
@@ -44,7 +44,7 @@ def test_a_server_that_starts_again_loses_nothing(browser: Any, tmp_path: Path) 
         assert browser.find_element("id", "connection").text == ""
 
 
-def test_choices_that_cannot_be_sent_go_back(browser: Any, server: Server, tmp_path: Path) -> None:
+def test_changes_that_cannot_be_sent_are_reverted(browser: Any, server: Server, tmp_path: Path) -> None:
     open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(10)))
     until(browser, "document.querySelectorAll('#objects-found button').length === 2")
     choose_view(browser, "mask")
@@ -82,7 +82,7 @@ def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: 
         assert not browser.find_elements("css selector", "#saved-videos li")
 
 
-def test_after_the_right_token_everything_is_there(browser: Any, tmp_path: Path) -> None:
+def test_the_page_works_after_the_right_token_is_entered(browser: Any, tmp_path: Path) -> None:
     with Server(tmp_path / "jobs", token="sesame") as server:
         browser.get(server.address)
         for token, problem in (("wrong", ""), ("sesame", "wrong")):
@@ -95,7 +95,7 @@ def test_after_the_right_token_everything_is_there(browser: Any, tmp_path: Path)
         assert len(browser.find_elements("css selector", "#formats [data-format]")) > 10
 
 
-def test_what_went_wrong_is_said(browser: Any, server: Server, tmp_path: Path) -> None:
+def test_a_refused_upload_shows_the_reason(browser: Any, server: Server, tmp_path: Path) -> None:
     text = tmp_path / "notes.mp4"
     text.write_text("not a video")
     browser.get(server.address)

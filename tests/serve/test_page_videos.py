@@ -1,4 +1,4 @@
-"""The page keeps a list of one's videos, each with its settings."""
+"""The page keeps a list of the user's videos, each with its settings."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import stand_ins
 from browsing import choose_view, click_picture, is_shown, open_video, set_control, until, until_pixel
-from serving import JobQueue, encode_images, listening, two_squares
+from serving import JobQueue, encode_images, serve_queue, two_squares
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -19,12 +19,12 @@ ORANGE, BLUE = (56 / 192, 60 / 128), (152 / 192, 50 / 128)
 
 @pytest.fixture
 def address(tmp_path: Path) -> Iterator[str]:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address:
         yield address
 
 
-def test_every_way_back_to_a_video_finds_it_as_it_was_left(browser: Any, address: str, tmp_path: Path) -> None:
+def test_a_reopened_video_keeps_its_settings_and_corrections(browser: Any, address: str, tmp_path: Path) -> None:
     open_video(browser, address, encode_images(tmp_path / "two.mp4", two_squares(3)))
     until(browser, "document.querySelectorAll('#objects-found button').length === 2")
     choose_view(browser, "mask")
@@ -62,7 +62,7 @@ def test_every_way_back_to_a_video_finds_it_as_it_was_left(browser: Any, address
     browser.get(job_address)
     check()
 
-    # What the server no longer has leaves the list.
+    # A job that the server no longer has is removed from the list.
     browser.execute_async_script(
         "fetch(`v1/jobs/${location.hash.slice(1)}`, { method: 'DELETE' }).then(arguments[arguments.length - 1])"
     )

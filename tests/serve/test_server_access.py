@@ -14,7 +14,7 @@ from serving import (
 from isomer.serve.app import PAGE
 
 
-def test_a_token_is_asked_for(start: Start, clip: Path) -> None:
+def test_the_api_and_metrics_need_the_token(start: Start, clip: Path) -> None:
     client = start(stand_ins.quick, token="sesame")
     for headers in ({}, {"authorization": "Bearer other"}, {"authorization": "Basic sesame"}):
         assert client.post("/v1/jobs", files={"frames": b""}, headers=headers).status_code == 401
@@ -30,7 +30,7 @@ def test_a_token_is_asked_for(start: Start, clip: Path) -> None:
     assert wait(client, submit(client, clip))["state"] == "done"
 
 
-def test_pages_from_elsewhere_are_refused(start: Start) -> None:
+def test_foreign_origins_and_hosts_are_refused(start: Start) -> None:
     client = start(stand_ins.quick)
     for headers, status in (
         ({"origin": "http://localhost"}, 404),
@@ -48,7 +48,7 @@ def test_pages_from_elsewhere_are_refused(start: Start) -> None:
         assert (client.get("/v1/jobs/x", headers=headers).status_code, headers) == (status, headers)
 
 
-def test_paths_of_clients_reach_no_file(start: Start, tmp_path: Path, clip: Path) -> None:
+def test_path_traversal_reaches_no_file(start: Start, tmp_path: Path, clip: Path) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
     secret = tmp_path / "jobs" / job["id"] / "job.json"

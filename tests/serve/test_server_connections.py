@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 import httpx2
 import pytest
 import stand_ins
-from serving import JobQueue, Start, job_folders, listening, served, submit, unzipped, wait
+from serving import JobQueue, Start, job_folders, serve_app, serve_queue, submit, unzip, wait
 from starlette.types import Receive, Scope, Send
 
 from isomer.options import VideoOptions
@@ -22,10 +22,10 @@ from isomer.serve import connection, job_routes, result_tasks
 from isomer.serve.options import Limits
 
 
-def test_a_slow_upload_is_ended_and_leaves_its_place(tmp_path: Path) -> None:
+def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> None:
     queue = JobQueue(tmp_path / "jobs", Limits(queue=1, upload_seconds=1), VideoOptions(), stand_ins.quick)
     with (
-        listening(queue) as address,
+        serve_queue(queue) as address,
         socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as slow,
     ):
         slow.settimeout(20)
@@ -33,15 +33,15 @@ def test_a_slow_upload_is_ended_and_leaves_its_place(tmp_path: Path) -> None:
             b"POST /v1/jobs HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100000\r\n"
             b"content-type: multipart/form-data; boundary=b\r\n\r\n--b\r\n"
         )
-        began = time.monotonic()
+        start_time = time.monotonic()
         assert slow.recv(64).startswith(b"HTTP/1.1 408 ")
-        assert 0.9 < time.monotonic() - began < 10
+        assert 0.9 < time.monotonic() - start_time < 10
         assert job_folders(tmp_path) == []
         # The only place in the queue is free again: otherwise the answer would be 429.
         assert httpx2.post(f"{address}/v1/jobs", files={"video": b"no video"}).status_code == 422
 
 
-def test_idle_connections_give_their_places_back(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.MonkeyPatch) -> None:
     async def large(scope: Scope, receive: Receive, send: Send) -> None:
         size = 2**26 if scope["path"] == "/large" else 0
         await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"%d" % size)]})
@@ -55,7 +55,7 @@ def test_idle_connections_give_their_places_back(monkeypatch: pytest.MonkeyPatch
     for name in ("TICK_SECONDS", "HEAD_SECONDS", "UNREAD_SECONDS"):
         monkeypatch.setattr(connection, name, 0.2)
     request = b"GET %s HTTP/1.1\r\nhost: localhost\r\n"
-    for said in (
+    for sent_bytes in (
         b"",  # nothing at all
         b"GET",
         request % b"/",  # a head without its end
@@ -63,18 +63,18 @@ def test_idle_connections_give_their_places_back(monkeypatch: pytest.MonkeyPatch
         request % b"/" + b"content-length: 9\r\n\r\n",  # a body that no one asked for and that never comes
         request % b"/large" + b"\r\n",  # an answer that is not read
     ):
-        with served(large, connections=5) as address, ExitStack() as stack:
+        with serve_app(large, connections=5) as address, ExitStack() as stack:
             idle = [stack.enter_context(socket.create_connection(address)) for _ in range(5)]
-            if said:
+            if sent_bytes:
                 for client in idle:
-                    client.sendall(said)
+                    client.sendall(sent_bytes)
             deadline = time.monotonic() + 4.5  # uvicorn itself gives up after 5 s, and only after an answer
             while status(address) != b"200":
-                assert time.monotonic() < deadline, said
+                assert time.monotonic() < deadline, sent_bytes
                 time.sleep(0.05)
 
 
-def test_an_answer_that_takes_its_time_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -> None:
     async def slow(scope: Scope, receive: Receive, send: Send) -> None:
         await asyncio.sleep(1)
         await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"4194304")]})
@@ -82,7 +82,7 @@ def test_an_answer_that_takes_its_time_is_waited_for(monkeypatch: pytest.MonkeyP
 
     for name in ("TICK_SECONDS", "HEAD_SECONDS", "UNREAD_SECONDS"):
         monkeypatch.setattr(connection, name, 0.2)
-    with served(slow) as address, socket.create_connection(address, timeout=20) as client:
+    with serve_app(slow) as address, socket.create_connection(address, timeout=20) as client:
         client.sendall(b"GET / HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
         received = 0
         while chunk := client.recv(2**16):
@@ -91,8 +91,8 @@ def test_an_answer_that_takes_its_time_is_waited_for(monkeypatch: pytest.MonkeyP
 
 
 def test_a_result_is_written_once_even_if_the_first_client_leaves(tmp_path: Path, clip: Path) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
         job = wait(client, submit(client, clip))
         path = f"/v1/jobs/{job['id']}/results/masks"
         with pytest.raises(httpx2.ReadTimeout):
@@ -104,21 +104,21 @@ def test_a_result_is_written_once_even_if_the_first_client_leaves(tmp_path: Path
 def test_a_result_can_be_cancelled_while_it_is_written(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.seeing)
-    with listening(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
         job = wait(client, submit(client, clip))
         results = f"/v1/jobs/{job['id']}/results"
         with ThreadPoolExecutor(1) as pool:
-            with monkeypatch.context() as patched:
-                patched.setattr(result_tasks, "write_result", stand_ins.writing_slowly)
-                cancelled = pool.submit(client.get, f"{results}/masks")
+            with monkeypatch.context() as patch:
+                patch.setattr(result_tasks, "write_result", stand_ins.writing_slowly)
+                pending_request = pool.submit(client.get, f"{results}/masks")
                 while client.get(results).json() != [{"kind": "masks", "frames_done": 3, "frames_total": 10}]:
-                    assert not cancelled.done()
+                    assert not pending_request.done()
                     time.sleep(0.05)
             assert client.delete(f"{results}/masks").status_code == 204
-            assert cancelled.result().json()["detail"] == "masks.zip: was cancelled; request it again"
+            assert pending_request.result().json()["detail"] == "masks.zip: was cancelled; request it again"
         assert client.get(results).json() == []
-        assert len(unzipped(client.get(f"{results}/masks").content)) == 10
+        assert len(unzip(client.get(f"{results}/masks").content)) == 10
 
 
 def test_a_stream_of_events_has_comments_while_nothing_changes(

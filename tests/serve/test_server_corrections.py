@@ -1,4 +1,4 @@
-"""Corrections by the API: what they do, what is refused, and what stays of them."""
+"""Corrections through the API: their effect, validation and storage."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from serving import (
     TestClient,
     as_files,
     create_app,
-    decoded,
+    decode_video,
     encode,
     gray,
     moving_square,
     submit,
-    unzipped,
+    unzip,
     wait,
 )
 
@@ -37,8 +37,8 @@ from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
 
 LENGTH, FRAME = 90, 45
-PLACE = 72 / 96, 32 / 64  # of the square's middle there
-CORRECTION = {"frame": FRAME, "remove": [PLACE]}
+POINT = 72 / 96, 32 / 64  # center of the square in that frame
+CORRECTION = {"frame": FRAME, "remove": [POINT]}
 
 
 @pytest.fixture(scope="module")
@@ -58,56 +58,64 @@ def job(client: TestClient, video: Path) -> dict[str, Any]:
     return wait(client, submit(client, video))
 
 
-def masks(client: TestClient, job: dict[str, Any], **asked: object) -> list[NDArray[np.uint8]]:
-    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=asked)
-    return [gray(data) for _, data in sorted(unzipped(response.content).items())]
+def masks(client: TestClient, job: dict[str, Any], **params: object) -> list[NDArray[np.uint8]]:
+    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=params)
+    return [gray(data) for _, data in sorted(unzip(response.content).items())]
 
 
 def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClient, job: dict[str, Any]) -> None:
     address = f"/v1/jobs/{job['id']}"
-    before, shown = masks(client, job), decoded(client.get(f"{address}/preview").content)
+    before, preview_before = masks(client, job), decode_video(client.get(f"{address}/preview").content)
     response = client.post(f"{address}/corrections", json=CORRECTION)
-    assert (response.status_code, response.json()["corrections"]) == (201, [{"frame": FRAME, "remove": [list(PLACE)]}])
+    assert (response.status_code, response.json()["corrections"]) == (201, [{"frame": FRAME, "remove": [list(POINT)]}])
     after = masks(client, job)
     assert (before[FRAME][32, 72], after[FRAME][32, 72]) == (255, 0)
-    changed = [index for index in range(LENGTH) if (before[index] != after[index]).any()]
-    assert {FRAME - 1, FRAME, FRAME + 1} <= set(changed)
+    changed_in_masks = [index for index in range(LENGTH) if (before[index] != after[index]).any()]
+    assert {FRAME - 1, FRAME, FRAME + 1} <= set(changed_in_masks)
 
-    pictures = decoded(client.get(f"{address}/preview").content)
-    assert len(pictures) == LENGTH
-    assert (shown[FRAME][64 + 32, 72, 0] > 127, pictures[FRAME][64 + 32, 72, 0] > 127) == (True, False)
-    differ = [index for index in range(LENGTH) if (shown[index] != pictures[index]).any()]
-    assert set(changed) <= set(differ)
-    assert max(np.abs(one[:64].astype(int) - other[:64]).mean() for one, other in zip(shown, pictures, strict=True)) < 4
+    preview_after = decode_video(client.get(f"{address}/preview").content)
+    assert len(preview_after) == LENGTH
+    assert (preview_before[FRAME][64 + 32, 72, 0] > 127, preview_after[FRAME][64 + 32, 72, 0] > 127) == (True, False)
+    changed_in_preview = [index for index in range(LENGTH) if (preview_before[index] != preview_after[index]).any()]
+    assert set(changed_in_masks) <= set(changed_in_preview)
+    assert (
+        max(
+            np.abs(image_before[:64].astype(int) - image_after[:64]).mean()
+            for image_before, image_after in zip(preview_before, preview_after, strict=True)
+        )
+        < 4
+    )
 
     response = client.delete(f"{address}/corrections/last")
     assert (response.status_code, response.json()["corrections"]) == (200, [])
-    for one, other in zip(before, masks(client, job), strict=True):
-        np.testing.assert_array_equal(one, other)
+    for image_before, image_after in zip(before, masks(client, job), strict=True):
+        np.testing.assert_array_equal(image_before, image_after)
     response = client.delete(f"{address}/corrections/last")
     assert (response.status_code, response.json()["detail"]) == (409, "the job has no correction to undo")
 
 
-def test_one_correction_after_the_other_is_all_at_once(client: TestClient, job: dict[str, Any], video: Path) -> None:
-    """What is kept between corrections must not change what comes of them."""
-    other = wait(client, submit(client, video))
-    said = [CORRECTION, {"frame": FRAME + 9, "add": [[0.1, 0.1]]}, {"frame": 20, "box": [0.2, 0.2, 0.5, 0.6]}]
-    for one in said:
-        client.post(f"/v1/jobs/{job['id']}/corrections", json=one)
+def test_results_between_corrections_do_not_change_the_final_masks(
+    client: TestClient, job: dict[str, Any], video: Path
+) -> None:
+    """Data that is cached between corrections must not change the masks."""
+    other_job = wait(client, submit(client, video))
+    corrections = [CORRECTION, {"frame": FRAME + 9, "add": [[0.1, 0.1]]}, {"frame": 20, "box": [0.2, 0.2, 0.5, 0.6]}]
+    for item in corrections:
+        client.post(f"/v1/jobs/{job['id']}/corrections", json=item)
         masks(client, job)
-        client.post(f"/v1/jobs/{other['id']}/corrections", json=one)
-    for one, two in zip(masks(client, job), masks(client, other), strict=True):
-        np.testing.assert_array_equal(one, two)
+        client.post(f"/v1/jobs/{other_job['id']}/corrections", json=item)
+    for item, expected in zip(masks(client, job), masks(client, other_job), strict=True):
+        np.testing.assert_array_equal(item, expected)
 
 
-def test_one_picture_is_that_of_the_whole_preview(client, job):
+def test_a_single_preview_frame_matches_the_preview_video(client, job):
     address = f"/v1/jobs/{job['id']}"
     for correction in CORRECTION, {"frame": 20, "box": [0.05, 0.7, 0.2, 0.25]}, {"frame": 31, "add": [[0.9, 0.1]]}:
         client.post(f"{address}/corrections", json=correction)
-        pictures = {n: gray(client.get(f"{address}/preview/{n}").content) for n in (correction["frame"], 0)}
-        preview = decoded(client.get(f"{address}/preview").content)
-        for n, picture in pictures.items():
-            assert np.abs(picture[64:] - preview[n][64:].astype(int)).mean() < 2
+        preview_images = {n: gray(client.get(f"{address}/preview/{n}").content) for n in (correction["frame"], 0)}
+        preview = decode_video(client.get(f"{address}/preview").content)
+        for n, image in preview_images.items():
+            assert np.abs(image[64:] - preview[n][64:].astype(int)).mean() < 2
     for n in -1, LENGTH:
         assert client.get(f"{address}/preview/{n}").json()["detail"].endswith("choose one of 0 to 89")
 
@@ -133,45 +141,45 @@ def test_undo_interrupts_a_redrawing(client, job):
     assert masks(client, job)[FRAME][32, 72] == 255
 
 
-def test_what_a_person_adds_is_an_object_that_can_be_left_out(client: TestClient, job: dict[str, Any]) -> None:
+def test_an_added_object_is_listed_and_can_be_dropped(client: TestClient, job: dict[str, Any]) -> None:
     address = f"/v1/jobs/{job['id']}"
-    numbers = [one["number"] for one in client.get(f"{address}/objects").json()["objects"]]
+    object_ids = [obj["number"] for obj in client.get(f"{address}/objects").json()["objects"]]
     area = [[x / 96, y / 64] for x in range(4, 20, 2) for y in range(48, 62, 2)]
     around = [[0.4, 0.85], [0.35, 0.6], [0.1, 0.6]]  # the background has one color, so nothing else ends the object
     client.post(f"{address}/corrections", json={"frame": FRAME, "add": area, "remove": around})
-    listed = client.get(f"{address}/objects").json()["objects"]
-    assert [one["number"] for one in listed] == [*numbers, numbers[-1] + 1]
-    new = listed[-1]
-    assert (new["clearest"], new["thumbnail"].startswith("data:image/jpeg")) == (FRAME, True)
+    objects = client.get(f"{address}/objects").json()["objects"]
+    assert [obj["number"] for obj in objects] == [*object_ids, object_ids[-1] + 1]
+    new_object = objects[-1]
+    assert (new_object["clearest"], new_object["thumbnail"].startswith("data:image/jpeg")) == (FRAME, True)
     assert masks(client, job)[FRAME][54, 11] == 255
-    assert masks(client, job, drop=[new["number"]])[FRAME][54, 11] == 0
+    assert masks(client, job, drop=[new_object["number"]])[FRAME][54, 11] == 0
 
 
-def test_the_command_line_goes_on_from_the_project(
+def test_the_downloaded_project_gives_the_masks_of_the_server(
     client: TestClient, job: dict[str, Any], video: Path, tmp_path: Path
 ) -> None:
     address = f"/v1/jobs/{job['id']}"
     client.post(f"{address}/corrections", json=CORRECTION)
     response = client.get(f"{address}/project", params={"threshold": 0.4, "drop": ["2"]})
     assert response.headers["content-disposition"] == 'attachment; filename="long_project.zip"'
-    for name, data in unzipped(response.content).items():
+    for name, data in unzip(response.content).items():
         (tmp_path / name).write_bytes(data)
     shutil.copy(video, tmp_path / "long.mp4")
     path = tmp_path / "long.isomer.json"
     project = read_project(path)
     options = project.options
     assert (project.video, options.threshold, options.keep, options.drop) == ("long.mp4", 0.4, [], ["2"])
-    assert [one.remove for one in project.corrections] == [(PLACE,)]
+    assert [correction.remove for correction in project.corrections] == [(POINT,)]
     path.write_text(path.read_text().replace('"drop": ["2"]', '"drop": []'))
-    found = {
+    actual = {
         name: gray(data) for name, data in as_files(segment_video(path, tmp_path / "m", formats=["masks"])).items()
     }
-    here = masks(client, job, threshold=0.4)
-    np.testing.assert_array_equal([mask for _, mask in sorted(found.items())], here)
-    assert found[f"{FRAME:05d}.png"][32, 72] == 0
+    server_masks = masks(client, job, threshold=0.4)
+    np.testing.assert_array_equal([mask for _, mask in sorted(actual.items())], server_masks)
+    assert actual[f"{FRAME:05d}.png"][32, 72] == 0
 
 
-def test_frames_have_no_project(client: TestClient) -> None:
+def test_a_job_of_uploaded_frames_has_no_project_file(client: TestClient) -> None:
     parts = [("frames", (f"{index}.png", encode_image(image))) for index, image in enumerate(moving_square(4))]
     job = wait(client, client.post("/v1/jobs", files=parts).json())
     response = client.get(f"/v1/jobs/{job['id']}/project")
@@ -179,29 +187,31 @@ def test_frames_have_no_project(client: TestClient) -> None:
 
 
 @pytest.mark.parametrize("edges", ["map", "refined", "matte"])
-def test_edges_are_those_of_the_one_call(
+def test_edges_match_segment_video(
     client: TestClient, job: dict[str, Any], video: Path, tmp_path: Path, edges: str
 ) -> None:
     address = f"/v1/jobs/{job['id']}"
-    here = unzipped(client.get(f"{address}/results/cutouts", params={"edges": edges}).content)
+    server_files = unzip(client.get(f"{address}/results/cutouts", params={"edges": edges}).content)
     shutil.copy(video, tmp_path / "long.mp4")
-    for name, data in unzipped(client.get(f"{address}/project").content).items():
+    for name, data in unzip(client.get(f"{address}/project").content).items():
         (tmp_path / name).write_bytes(data)
-    there = as_files(segment_video(tmp_path / "long.isomer.json", tmp_path / "out", formats=["cutouts"], edges=edges))
-    assert here == there
+    local_files = as_files(
+        segment_video(tmp_path / "long.isomer.json", tmp_path / "out", formats=["cutouts"], edges=edges)
+    )
+    assert server_files == local_files
 
 
-def test_the_preview_has_the_edges_that_are_asked_for(client: TestClient, job: dict[str, Any]) -> None:
+def test_the_preview_has_the_requested_edges(client: TestClient, job: dict[str, Any]) -> None:
     refined, plain, matte = (
         client.get(f"/v1/jobs/{job['id']}/preview", params={"edges": edges}).content
         for edges in ("refined", "map", "matte")
     )
     assert refined == matte != plain
-    assert len(decoded(plain)) == LENGTH
+    assert len(decode_video(plain)) == LENGTH
 
 
 @pytest.mark.parametrize(
-    ("said", "status", "reason"),
+    ("body", "status", "reason"),
     [
         (b"{", 400, "not JSON"),
         (b"", 400, "not JSON"),
@@ -224,13 +234,13 @@ def test_the_preview_has_the_edges_that_are_asked_for(client: TestClient, job: d
         ({"frame": 1, "add": [[0.5, 0.5]], "mask": {}}, 422, "mask: "),
     ],
 )
-def test_what_is_no_correction_is_refused_in_one_line(
-    start: Start, clip: Path, said: Any, status: int, reason: str
+def test_an_invalid_correction_is_refused_in_one_line(
+    start: Start, clip: Path, body: Any, status: int, reason: str
 ) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}"
-    content = {"content": said} if isinstance(said, bytes) else {"json": said}
+    content = {"content": body} if isinstance(body, bytes) else {"json": body}
     response = client.post(f"{address}/corrections", **content)
     assert response.status_code == status
     detail = response.json()["detail"]
@@ -256,41 +266,43 @@ def test_jobs_that_are_not_done_take_no_correction(start: Start, clip: Path, tmp
 def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
-    said = {"frame": 2, "add": [[0.25, 0.5]], "number": 3}
-    client.post(f"/v1/jobs/{job['id']}/corrections", json=said)
+    correction = {"frame": 2, "add": [[0.25, 0.5]], "number": 3}
+    client.post(f"/v1/jobs/{job['id']}/corrections", json=correction)
     client.__exit__(None, None, None)
-    (left,) = tmp_path.glob("jobs/*/job.json")
-    (left.parent / f"{SCRATCH}x").mkdir()  # as a server that was killed leaves
-    again = start(stand_ins.quick)
+    (job_file,) = tmp_path.glob("jobs/*/job.json")
+    (job_file.parent / f"{SCRATCH}x").mkdir()  # as a server that was killed leaves
+    restarted_client = start(stand_ins.quick)
     assert not list(tmp_path.glob(f"jobs/*/{SCRATCH}*"))
-    assert again.get(f"/v1/jobs/{job['id']}").json()["corrections"] == [said]
+    assert restarted_client.get(f"/v1/jobs/{job['id']}").json()["corrections"] == [correction]
 
 
-def test_corrections_at_once_are_all_kept(start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_concurrent_corrections_are_kept_up_to_the_limit(
+    start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(queues, "CORRECTIONS", 12)
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}/corrections"
-    said = [{"frame": 1, "add": [[index / 100, 0.5]]} for index in range(16)]
+    corrections = [{"frame": 1, "add": [[index / 100, 0.5]]} for index in range(16)]
     with ThreadPoolExecutor(8) as pool:
-        answers = list(pool.map(lambda one: client.post(address, json=one), said))
-    taken = [one for one, answer in zip(said, answers, strict=True) if answer.status_code == 201]
-    assert len(taken) == 12
-    refused = {answer.json()["detail"] for answer in answers if answer.status_code != 201}
-    assert refused == {"correction: the job has 12, and takes no more; undo some"}
-    kept = client.get(f"/v1/jobs/{job['id']}").json()["corrections"]
-    assert sorted(kept, key=str) == sorted(taken, key=str)
+        responses = list(pool.map(lambda correction: client.post(address, json=correction), corrections))
+    accepted = [
+        correction for correction, response in zip(corrections, responses, strict=True) if response.status_code == 201
+    ]
+    assert len(accepted) == 12
+    refusals = {response.json()["detail"] for response in responses if response.status_code != 201}
+    assert refusals == {"correction: the job has 12, and takes no more; undo some"}
+    stored_corrections = client.get(f"/v1/jobs/{job['id']}").json()["corrections"]
+    assert sorted(stored_corrections, key=str) == sorted(accepted, key=str)
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full here")
-def test_a_correction_that_the_disk_has_no_room_for_is_not_there(
-    start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}"
-    with monkeypatch.context() as patched:
-        patched.setattr("isomer.serve.job_store.JobStore.save", stand_ins.filling)
+    with monkeypatch.context() as patch:
+        patch.setattr("isomer.serve.job_store.JobStore.save", stand_ins.fail_with_full_disk)
         response = client.post(f"{address}/corrections", json={"frame": 1, "add": [[0.5, 0.5]]})
     assert (response.status_code, "storage is full" in response.json()["detail"]) == (507, True)
     assert client.get(address).json()["corrections"] == []
@@ -302,11 +314,11 @@ def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
     assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201
     after = masks(client, job)
     assert 0 < np.not_equal(before, after).sum() < np.count_nonzero(after)
-    assert len(decoded(client.get(f"{address}/preview").content)) == 3
+    assert len(decode_video(client.get(f"{address}/preview").content)) == 3
 
 
 @pytest.mark.parametrize(
-    "sent",
+    "correction",
     [
         {"add": [[0.5, 0.5]], "number": 2, "holds": False, "follows": False},
         {"box": [0.1, 0.1, 0.5, 0.5]},
@@ -314,11 +326,11 @@ def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
         {"redraw": True, "detail": False},
     ],
 )
-def test_a_listed_correction_can_be_sent_again(start: Start, clip: Path, sent: dict) -> None:
+def test_a_listed_correction_can_be_sent_again(start: Start, clip: Path, correction: dict) -> None:
     client = start(stand_ins.quick)
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
-    client.post(f"{address}/corrections", json={"frame": 1} | sent)
-    [listed] = client.get(address).json()["corrections"]
-    assert sent.items() <= listed.items()
-    assert client.post(f"{address}/corrections", json=listed).status_code == 201
-    assert client.get(address).json()["corrections"] == [listed, listed]
+    client.post(f"{address}/corrections", json={"frame": 1} | correction)
+    [listed_correction] = client.get(address).json()["corrections"]
+    assert correction.items() <= listed_correction.items()
+    assert client.post(f"{address}/corrections", json=listed_correction).status_code == 201
+    assert client.get(address).json()["corrections"] == [listed_correction, listed_correction]

@@ -23,54 +23,54 @@ from isomer.serve.options import Limits
 
 
 def test_head_is_answered_wherever_get_is(start: Start, clip: Path) -> None:
-    client = start(stand_ins.seeing)
+    client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, clip))
     for path in ("/", "/health", "/metrics", "/openapi.json", f"/v1/jobs/{job['id']}", f"/v1/jobs/{job['id']}/times"):
-        answer = client.head(path)
-        assert (path, answer.status_code, answer.content) == (path, 200, b"")
+        response = client.head(path)
+        assert (path, response.status_code, response.content) == (path, 200, b"")
 
 
 @pytest.mark.parametrize(
     ("method", "path"),
     [("GET", "/v1/jobs"), ("PUT", "/v1/jobs/some"), ("POST", "/health"), ("DELETE", "/v1/jobs/some/times")],
 )
-def test_a_wrong_method_is_told_from_a_wrong_path(start: Start, method: str, path: str) -> None:
-    client = start(stand_ins.seeing)
-    answer = client.request(method, path)
-    assert answer.status_code == 405
-    assert method not in answer.headers["allow"].split(", ")
+def test_a_wrong_method_gives_405_and_a_wrong_path_404(start: Start, method: str, path: str) -> None:
+    client = start(stand_ins.segment_bright)
+    response = client.request(method, path)
+    assert response.status_code == 405
+    assert method not in response.headers["allow"].split(", ")
     assert client.request(method, "/v2/nothing").status_code in (404, 405)
     assert client.get("/v2/nothing").status_code == 404
 
 
 def test_a_misspelled_parameter_is_named(start: Start, clip: Path) -> None:
-    answer = start(stand_ins.seeing).post("/v1/jobs?qualty=fast", files={"video": clip.read_bytes()})
-    assert answer.status_code == 422
-    assert answer.json()["detail"].startswith("qualty: no such parameter (did you mean quality?)")
+    response = start(stand_ins.segment_bright).post("/v1/jobs?qualty=fast", files={"video": clip.read_bytes()})
+    assert response.status_code == 422
+    assert response.json()["detail"].startswith("qualty: no such parameter (did you mean quality?)")
 
 
 @pytest.mark.parametrize("query", ["threshold=0", "threshold=1", "threshold=x", "threshold=nan", "objects=some"])
 def test_a_bad_parameter_gets_one_line(query: str, start: Start, clip: Path) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
-    refused = client.get(f"/v1/jobs/{job['id']}/results/masks?{query}")
-    assert refused.status_code == 422
-    assert refused.json()["detail"].startswith(f"{query}: must be")
+    response = client.get(f"/v1/jobs/{job['id']}/results/masks?{query}")
+    assert response.status_code == 422
+    assert response.json()["detail"].startswith(f"{query}: must be")
 
 
 def test_the_api_is_described(start: Start) -> None:
-    described = start(stand_ins.quick).get("/openapi.json").json()
-    assert {"/v1/jobs", "/v1/jobs/{job_id}", "/v1/jobs/{job_id}/results/{kind}"} <= described["paths"].keys()
-    for path in described["paths"].values():
+    api = start(stand_ins.quick).get("/openapi.json").json()
+    assert {"/v1/jobs", "/v1/jobs/{job_id}", "/v1/jobs/{job_id}/results/{kind}"} <= api["paths"].keys()
+    for path in api["paths"].values():
         for operation in path.values():
             assert operation["description"]
-    assert "429" in described["paths"]["/v1/jobs"]["post"]["responses"]
+    assert "429" in api["paths"]["/v1/jobs"]["post"]["responses"]
 
 
 def test_the_description_suffices_to_call_every_route(start: Start, clip: Path) -> None:
     """Calls each route as a generated client does, and checks status and content of the answer."""
     jsonschema = pytest.importorskip("jsonschema")
-    client = start(stand_ins.seeing)
+    client = start(stand_ins.segment_bright)
     api = client.get("/openapi.json").json()
     parameters = {"job_id": wait(client, submit(client, clip))["id"], "kind": "masks", "frame": 1}
     bodies = {
@@ -79,28 +79,28 @@ def test_the_description_suffices_to_call_every_route(start: Start, clip: Path) 
         "application/octet-stream": {"content": encode_image(np.zeros((8, 8, 3), np.uint8))},
     }
     routes = [(method, path) for path, operations in api["paths"].items() for method in operations]
-    # First what creates something, and last what deletes the job.
+    # POST routes come first, and the deletion of the job last.
     for method, path in sorted(
         routes, key=lambda route: (route[0] != "post", route == ("delete", "/v1/jobs/{job_id}"))
     ):
         operation = api["paths"][path][method]
         (content_type,) = operation.get("requestBody", {}).get("content", {None: None})
-        answer = client.request(method, path.format(**parameters), **bodies.get(content_type, {}))
-        assert answer.is_success, (method, path, answer.text)
-        content = operation["responses"][str(answer.status_code)].get("content", {})
+        response = client.request(method, path.format(**parameters), **bodies.get(content_type, {}))
+        assert response.is_success, (method, path, response.text)
+        content = operation["responses"][str(response.status_code)].get("content", {})
         if content:
-            assert answer.headers["content-type"].partition(";")[0] in content
+            assert response.headers["content-type"].partition(";")[0] in content
         if "application/json" in content:
             schema = content["application/json"]["schema"]
-            jsonschema.validate(answer.json(), {**schema, "components": api["components"]})
+            jsonschema.validate(response.json(), {**schema, "components": api["components"]})
         if path.endswith("/backgrounds"):
-            parameters["name"] = answer.json()["background"].removeprefix("upload:")
+            parameters["name"] = response.json()["background"].removeprefix("upload:")
 
 
-def test_errors_are_a_detail_as_described(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_errors_have_only_a_detail_as_the_api_describes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions())
     with TestClient(create_app(queue), base_url="http://localhost", raise_server_exceptions=False) as client:
-        described = client.get("/openapi.json").json()
+        api = client.get("/openapi.json").json()
         monkeypatch.setattr(queue, "get", lambda identifier: 1 / 0)
         assert client.get("/v1/jobs/x").status_code == 500
         for method, path in (
@@ -115,25 +115,25 @@ def test_errors_are_a_detail_as_described(tmp_path: Path, monkeypatch: pytest.Mo
             assert response.status_code >= 400
             detail = response.json().pop("detail")
             assert (isinstance(detail, str), response.json().keys()) == (True, {"detail"})
-    assert "HTTPValidationError" not in described["components"]["schemas"]
-    del described["paths"]["/health"]  # says its status in any case
-    for operations in described["paths"].values():
+    assert "HTTPValidationError" not in api["components"]["schemas"]
+    del api["paths"]["/health"]  # returns a status, not a detail, also on errors
+    for operations in api["paths"].values():
         for operation in operations.values():
-            refusals = {code: answer for code, answer in operation["responses"].items() if not code.startswith("2")}
+            refusals = {code: refusal for code, refusal in operation["responses"].items() if not code.startswith("2")}
             assert "default" in refusals
-            for answer in refusals.values():
-                assert answer["content"]["application/json"]["schema"] == {"$ref": "#/components/schemas/Refusal"}
+            for refusal in refusals.values():
+                assert refusal["content"]["application/json"]["schema"] == {"$ref": "#/components/schemas/Refusal"}
 
 
 def test_parameters_of_results_are_the_options(tmp_path: Path) -> None:
     queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(threshold=0.3, objects=True))
     with TestClient(create_app(queue), base_url="http://localhost") as client:
         path = client.get("/openapi.json").json()["paths"]["/v1/jobs/{job_id}/results/{kind}"]
-    known = get_options(VideoOptions)
-    found = {parameter["name"]: parameter for parameter in path["get"]["parameters"]}
-    threshold = found["threshold"]["schema"]
+    options = get_options(VideoOptions)
+    parameters = {parameter["name"]: parameter for parameter in path["get"]["parameters"]}
+    threshold = parameters["threshold"]["schema"]
     assert (threshold["exclusiveMinimum"], threshold["exclusiveMaximum"]) == (0, 1)
     assert threshold["default"] == 0.3
-    assert found["objects"]["schema"]["default"] is True
+    assert parameters["objects"]["schema"]["default"] is True
     for name in ("threshold", "objects"):
-        assert found[name]["description"] == known[name].description
+        assert parameters[name]["description"] == options[name].description

@@ -23,7 +23,7 @@ from isomer.serve import server, tasks
 from isomer.serve.options import Limits, ServerOptions
 
 
-def test_a_full_queue_says_so(start: Start, clip: Path) -> None:
+def test_a_full_queue_refuses_uploads_with_429(start: Start, clip: Path) -> None:
     client = start(stand_ins.endless, queue=2)
     running = submit(client, clip)
     wait(client, running, "running")
@@ -51,14 +51,14 @@ def test_a_running_job_can_be_stopped(start: Start, tmp_path: Path, clip: Path) 
 
 def test_a_crash_costs_one_job(start: Start, clip: Path) -> None:
     client = start(stand_ins.dying_at_first)
-    died = wait(client, submit(client, clip))
-    assert died["state"] == "failed"
-    assert "died (exit code 9)" in died["error"]
+    crashed_job = wait(client, submit(client, clip))
+    assert crashed_job["state"] == "failed"
+    assert "died (exit code 9)" in crashed_job["error"]
     assert wait(client, submit(client, clip))["state"] == "done"
     assert client.get("/health").json() == {"status": "ok"}
 
 
-def test_a_job_takes_only_so_long(start: Start, clip: Path) -> None:
+def test_a_job_fails_at_its_time_limit(start: Start, clip: Path) -> None:
     client = start(stand_ins.endless, job_seconds=1)
     job = wait(client, submit(client, clip))
     assert job["state"] == "failed"
@@ -80,9 +80,9 @@ def test_jobs_survive_a_restart(start: Start, tmp_path: Path, clip: Path) -> Non
     running, queued = submit(client, clip), submit(client, clip)
     wait(client, running, "running")
     client.__exit__(None, None, None)
-    again = start(stand_ins.quick)
+    restarted_client = start(stand_ins.quick)
     for job in (running, queued):
-        finished = wait(again, job)
+        finished = wait(restarted_client, job)
         assert (finished["state"], finished["attempts"]) == ("done", 1)
     assert not (tmp_path / "jobs" / running["id"] / "half-done").exists()
 
@@ -93,14 +93,14 @@ def test_jobs_survive_a_crash_once(start: Start, tmp_path: Path, clip: Path) -> 
     wait(client, job, "running")
     upload = tmp_path / "jobs" / ("u" * 22)  # an upload that never ended
     upload.mkdir()
-    # What lies on the disk at this moment is what a crash would leave.
+    # A copy of the folder at this time is what a crash would leave.
     for attempt, state in ((1, "done"), (2, "lost")):
         folder = tmp_path / f"after-{attempt}"
         shutil.copytree(tmp_path / "jobs", folder)
         record = folder / job["id"] / "job.json"
-        said = json.loads(record.read_text())
-        assert (said["state"], said["attempts"]) == ("running", 1)
-        record.write_text(json.dumps({**said, "attempts": attempt}))
+        job_data = json.loads(record.read_text())
+        assert (job_data["state"], job_data["attempts"]) == ("running", 1)
+        record.write_text(json.dumps({**job_data, "attempts": attempt}))
         after = wait(start(stand_ins.quick, folder=folder), job)
         assert after["state"] == state
         assert (after["error"] is None) == (state == "done")
@@ -108,7 +108,7 @@ def test_jobs_survive_a_crash_once(start: Start, tmp_path: Path, clip: Path) -> 
         assert not (folder / upload.name).exists()
 
 
-def test_one_server_a_folder(start: Start) -> None:
+def test_a_second_server_cannot_use_the_same_folder(start: Start) -> None:
     client = start(stand_ins.quick)
     with pytest.raises(InputError, match="another process"):
         start(stand_ins.quick)
@@ -116,18 +116,18 @@ def test_one_server_a_folder(start: Start) -> None:
     start(stand_ins.quick)
 
 
-def test_what_keeps_a_server_from_starting_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    start = Limits(), VideoOptions(model="no_such_model")
+def test_startup_errors_are_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    arguments = Limits(), VideoOptions(model="no_such_model")
     with pytest.raises(InputError, match="no_such_model"):
-        server.serve(tmp_path / "jobs", ServerOptions(port=0), *start)
-    with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(InputError, match="choose another"):
-        server.serve(tmp_path / "jobs", ServerOptions(port=taken.getsockname()[1]), *start)
+        server.serve(tmp_path / "jobs", ServerOptions(port=0), *arguments)
+    with socket.create_server(("127.0.0.1", 0)) as occupied_socket, pytest.raises(InputError, match="choose another"):
+        server.serve(tmp_path / "jobs", ServerOptions(port=occupied_socket.getsockname()[1]), *arguments)
     monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
     with pytest.raises(InputError, match=r'pip install ".+\[serve\]"'):
-        server.serve(tmp_path / "jobs", ServerOptions(port=0), *start)
+        server.serve(tmp_path / "jobs", ServerOptions(port=0), *arguments)
 
 
-def test_nobody_waits_for_the_model_to_be_loaded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_connections_are_refused_until_the_model_is_loaded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with socket.create_server(("127.0.0.1", 0)) as free:
         address = free.getsockname()
 
@@ -141,7 +141,7 @@ def test_nobody_waits_for_the_model_to_be_loaded(tmp_path: Path, monkeypatch: py
         server.serve(tmp_path / "jobs", ServerOptions(port=address[1]), Limits(), VideoOptions())
 
 
-def test_a_worker_that_dies_at_loading_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_worker_crash_during_loading_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(tasks, "load", stand_ins.dying_at_load)
     with pytest.raises(InputError, match="could not be loaded"):
         server.serve(tmp_path / "jobs", ServerOptions(port=0), Limits(), VideoOptions())

@@ -16,7 +16,7 @@ from serving import (
 )
 
 
-def test_metrics_count(start: Start, clip: Path) -> None:
+def test_metrics_count_jobs_frames_bytes_and_requests(start: Start, clip: Path) -> None:
     client = start(stand_ins.quick)
     wait(client, submit(client, clip))
     client.get("/v1/jobs/unknown")
@@ -32,12 +32,12 @@ def test_metrics_count(start: Start, clip: Path) -> None:
         assert line in text.splitlines()
 
 
-def test_methods_that_clients_make_up_are_counted_together(start: Start) -> None:
+def test_unknown_http_methods_are_counted_together(start: Start) -> None:
     client = start(stand_ins.quick)
     for method in ("GET", "PATCH", "MADE-UP", "A1", "A2"):
         client.request(method, "/v1/jobs")
-    counted = re.findall(r'isomer_http_requests_total\{method="(.*?)",.*\} (.*)', client.get("/metrics").text)
-    assert sorted(counted) == [("GET", "1.0"), ("PATCH", "1.0"), ("other", "3.0")]
+    counts = re.findall(r'isomer_http_requests_total\{method="(.*?)",.*\} (.*)', client.get("/metrics").text)
+    assert sorted(counts) == [("GET", "1.0"), ("PATCH", "1.0"), ("other", "3.0")]
 
 
 def test_requests_and_jobs_are_logged_by_the_jobs_id(
@@ -49,9 +49,9 @@ def test_requests_and_jobs_are_logged_by_the_jobs_id(
     client.get("/v1/jobs/none")
     states = [line.split() for line in caplog.messages if line.startswith(f"job id={job['id']} ")]
     assert [state for _, _, state, *_ in states] == ["state=queued", "state=running", "state=done"]
-    changing = re.compile(r"ms=\d+ time=\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
-    requests = [changing.sub("ms=N time=T", line) for line in caplog.messages if line.startswith("request ")]
-    assert requests == [  # without those that only looked how the job stood
+    variable_fields = re.compile(r"ms=\d+ time=\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+    requests = [variable_fields.sub("ms=N time=T", line) for line in caplog.messages if line.startswith("request ")]
+    assert requests == [  # without the requests that polled the job
         "request client=testclient method=POST path=/v1/jobs status=202 ms=N time=T",
         "request client=testclient method=GET path=/v1/jobs/none status=404 ms=N time=T",
     ]
@@ -68,7 +68,9 @@ def test_an_error_is_logged_as_one_line_with_the_job(
     assert "\n" not in line
 
 
-def test_an_error_of_ours_is_not_shown(start: Start, clip: Path, caplog: pytest.LogCaptureFixture) -> None:
+def test_an_internal_error_is_logged_but_hidden_from_the_client(
+    start: Start, clip: Path, caplog: pytest.LogCaptureFixture
+) -> None:
     client = start(stand_ins.faulty)
     job = wait(client, submit(client, clip))
     assert (job["state"], "secret" in job["error"]) == ("failed", False)

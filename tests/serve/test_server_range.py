@@ -1,4 +1,4 @@
-"""A job of a part of a video."""
+"""Jobs with a time range, a frame rate or a crop."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import av
 import numpy as np
 import pytest
 import stand_ins
-from serving import Start, as_files, encode, encode_with_tone, gray, unzipped, wait
+from serving import Start, as_files, encode, encode_with_tone, gray, unzip, wait
 
 from isomer.media.images.files import encode_image
 from isomer.segment import segment_video
@@ -24,37 +24,37 @@ def check_tone(path: Path) -> None:
     assert (times[0], times[-1]) == (pytest.approx(1.0, abs=0.05), pytest.approx(2.0, abs=0.05))
 
 
-def test_a_part_of_a_video_is_segmented(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.seeing)
+def test_a_time_range_of_a_video_is_segmented(start: Start, tmp_path: Path) -> None:
+    client = start(stand_ins.segment_bright)
     with encode_with_tone(tmp_path / "bar.mp4").open("rb") as content:
         response = client.post("/v1/jobs?start=1&end=3", files={"video": ("bar.mp4", content)})
     job = wait(client, response.json())
     assert (job["state"], job["frames_total"]) == ("done", 50)
     times = client.get(f"/v1/jobs/{job['id']}/times").json()["times"]
     assert times == pytest.approx(np.arange(50) / FPS, abs=1e-3)
-    masks = unzipped(client.get(f"/v1/jobs/{job['id']}/results/masks").content)
-    assert sorted(masks) == [f"{index:05d}.png" for index in range(50)]
+    masks = unzip(client.get(f"/v1/jobs/{job['id']}/results/masks").content)
+    assert sorted(masks) == [f"{frame_index:05d}.png" for frame_index in range(50)]
     edges = [int(np.flatnonzero(gray(masks[name])[32])[0]) for name in sorted(masks)]
     assert edges == pytest.approx(np.arange(25, 75), abs=1)
 
     # The tone begins 1 s after the first frame of the part.
     (tmp_path / "overlay.mp4").write_bytes(client.get(f"/v1/jobs/{job['id']}/results/overlay").content)
     check_tone(tmp_path / "overlay.mp4")
-    for number, query in enumerate(("", "?drop=1")):  # the preview has it too, also when it is written again
-        path = tmp_path / f"preview{number}.mp4"
+    for index, query in enumerate(("", "?drop=1")):  # the preview has it too, also when it is written again
+        path = tmp_path / f"preview{index}.mp4"
         path.write_bytes(client.get(f"/v1/jobs/{job['id']}/preview{query}").content)
         check_tone(path)
     assert client.get(f"/v1/jobs/{job['id']}/project").json()["detail"].startswith("project: needs a whole video")
 
 
-def test_frames_have_the_rate_that_is_given(start: Start) -> None:
-    client = start(stand_ins.seeing)
+def test_uploaded_frames_get_the_requested_frame_rate(start: Start) -> None:
+    client = start(stand_ins.segment_bright)
     frames = [("frames", (f"{i}.png", encode_image(np.full((32, 48, 3), 60 * i, np.uint8)))) for i in range(3)]
     job = wait(client, client.post("/v1/jobs?fps=30000/1001", files=frames).json())
     assert (job["state"], job["fps"]) == ("done", pytest.approx(30000 / 1001))
 
 
-def test_a_part_of_the_frame_is_that_of_the_command(start: Start, tmp_path: Path) -> None:
+def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     clip = encode(tmp_path / "large.mp4", size=(192, 128))
     client = start()
     jobs = []
@@ -64,7 +64,7 @@ def test_a_part_of_the_frame_is_that_of_the_command(start: Start, tmp_path: Path
         jobs.append(wait(client, response.json()))
     assert jobs[0]["state"] == "done", jobs[0]["error"]
     assert jobs[1]["error"] == "crop=100,0,96,64: must be inside the frame, which has 192x128 pixels"
-    masks = unzipped(client.get(f"/v1/jobs/{jobs[0]['id']}/results/masks").content)
+    masks = unzip(client.get(f"/v1/jobs/{jobs[0]['id']}/results/masks").content)
     options = {"formats": ["masks"], "size": 64, "crop": "8,0,96,64", "keep": ["all"]}  # a job keeps bystanders
     expected = as_files(segment_video(clip, tmp_path / "masks", **options))
     assert masks.keys() == expected.keys()
@@ -84,8 +84,8 @@ def test_a_part_of_the_frame_is_that_of_the_command(start: Start, tmp_path: Path
         ("crop=1,2,3", "crop=1,2,3: must be X,Y,W,H"),
     ],
 )
-def test_a_part_that_is_none_is_refused(start: Start, clip: Path, query: str, reason: str) -> None:
-    client = start(stand_ins.seeing)
+def test_an_invalid_range_rate_or_crop_is_refused(start: Start, clip: Path, query: str, reason: str) -> None:
+    client = start(stand_ins.segment_bright)
     with clip.open("rb") as content:
         response = client.post(f"/v1/jobs?{query}", files={"video": ("clip.mp4", content)})
     job = response.json()

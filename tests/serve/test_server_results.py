@@ -1,4 +1,4 @@
-"""What comes out, with the real model: it must be what the command line gives."""
+"""Results of the server with the real model, which must match those of the command line."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from serving import (
     TestClient,
     as_files,
     create_app,
-    decoded,
+    decode_video,
     encode,
     encode_images,
     gray,
     moving_square,
     submit,
-    unzipped,
+    unzip,
     wait,
 )
 
@@ -70,29 +70,29 @@ def test_an_anamorphic_video_is_shown_in_its_shape(client: TestClient, tmp_path:
     job = wait(client, submit(client, path))
     assert (job["width"], job["height"]) == (96, 64)
     address = f"/v1/jobs/{job['id']}"
-    assert decoded(client.get(f"{address}/preview").content)[0].shape == (2 * 64, 128, 3)
+    assert decode_video(client.get(f"{address}/preview").content)[0].shape == (2 * 64, 128, 3)
     with av.open(io.BytesIO(client.get(f"{address}/results/overlay").content)) as container:
         stream = container.streams.video[0]
         assert (stream.width, stream.height, stream.sample_aspect_ratio) == (96, 64, Fraction(4, 3))
 
 
-def test_a_job_says_what_it_is(job: dict[str, object]) -> None:
+def test_a_finished_job_reports_its_name_size_and_speed(job: dict[str, object]) -> None:
     assert (job["state"], job["error"], job["warning"]) == ("done", None, None)
     assert (job["name"], job["frames_done"], job["frames_total"]) == ("square.mp4", 10, 10)
     assert (job["width"], job["height"], job["fps"]) == (96, 64, 25.0)
     assert job["frames_per_second"] > 0
 
 
-def test_probabilities_are_those_of_the_one_call(
+def test_probabilities_match_segment_video(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes], clip: Path, tmp_path: Path
 ) -> None:
     response = client.get(f"/v1/jobs/{job['id']}/results/probabilities")
     assert response.headers["content-type"] == "application/zip"
     assert response.headers["content-disposition"] == 'attachment; filename="square_probabilities.zip"'
-    assert unzipped(response.content) == expected
-    at_once = as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=64))
-    for name, levels in expected.items():  # what is kept has 8 bits
-        assert np.abs(gray(levels).astype(int) - gray(at_once[name])).mean() < 0.5
+    assert unzip(response.content) == expected
+    direct_files = as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=64))
+    for name, png in expected.items():  # stored maps have 8 bits
+        assert np.abs(gray(png).astype(int) - gray(direct_files[name])).mean() < 0.5
 
 
 @pytest.mark.parametrize(("threshold", "rounded"), [(0.3, 0.3), (0.496, 0.5)])
@@ -100,46 +100,49 @@ def test_masks_are_the_maps_at_the_threshold(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes], threshold: float, rounded: float
 ) -> None:
     response = client.get(f"/v1/jobs/{job['id']}/results/masks", params={"threshold": threshold})
-    masks = unzipped(response.content)
+    masks = unzip(response.content)
     assert masks.keys() == expected.keys()
-    for name, levels in expected.items():
-        np.testing.assert_array_equal(gray(masks[name]) == 255, gray(levels) / 255 >= rounded)
+    for name, png in expected.items():
+        np.testing.assert_array_equal(gray(masks[name]) == 255, gray(png) / 255 >= rounded)
 
 
-def test_objects_are_told_apart_in_the_stored_maps(
+def test_objects_are_tracked_in_the_stored_maps(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes], clip: Path, tmp_path: Path
 ) -> None:
-    fetched = f"/v1/jobs/{job['id']}/results/palette"
-    apart, together = (
-        unzipped(client.get(fetched, params={"threshold": 0.3, "objects": told}).content) for told in (True, False)
+    url = f"/v1/jobs/{job['id']}/results/palette"
+    tracked_files, untracked_files = (
+        unzip(client.get(url, params={"threshold": 0.3, "objects": tracks_objects}).content)
+        for tracks_objects in (True, False)
     )
     project = tmp_path / "square.isomer.json"
     find_objects(clip, VideoOptions(size=64, threshold=0.3), project)
-    assert apart == as_files(segment_video(project, tmp_path / "apart", formats=["palette"], objects=True))
-    for name, levels in expected.items():
-        np.testing.assert_array_equal(palette(together[name]), gray(levels) / 255 >= 0.3)  # with specks
+    assert tracked_files == as_files(segment_video(project, tmp_path / "apart", formats=["palette"], objects=True))
+    for name, png in expected.items():
+        np.testing.assert_array_equal(palette(untracked_files[name]), gray(png) / 255 >= 0.3)  # small regions included
 
 
 def test_objects_are_chosen_in_the_stored_maps(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes]
 ) -> None:
-    fetched = f"/v1/jobs/{job['id']}/results/masks"
-    everything, kept, left = (
-        unzipped(client.get(fetched, params=picks).content) for picks in ({}, {"keep": ["all"]}, {"drop": ["largest"]})
+    url = f"/v1/jobs/{job['id']}/results/masks"
+    all_files, kept_files, remaining_files = (
+        unzip(client.get(url, params=selection).content) for selection in ({}, {"keep": ["all"]}, {"drop": ["largest"]})
     )
-    for name, levels in everything.items():
-        assert not (gray(kept[name]) > gray(levels)).any()
-        assert gray(left[name]).sum() <= gray(kept[name]).sum()
-    assert sum(gray(mask).sum() for mask in left.values()) < sum(gray(mask).sum() for mask in kept.values())
+    for name, png in all_files.items():
+        assert not (gray(kept_files[name]) > gray(png)).any()
+        assert gray(remaining_files[name]).sum() <= gray(kept_files[name]).sum()
+    assert sum(gray(mask).sum() for mask in remaining_files.values()) < sum(
+        gray(mask).sum() for mask in kept_files.values()
+    )
 
 
 @pytest.mark.parametrize(
-    ("pick", "problem"), [("him", "keep=him: must be an object ID"), ("77", "keep=77: no such object")]
+    ("selector", "problem"), [("him", "keep=him: must be an object ID"), ("77", "keep=77: no such object")]
 )
 def test_an_object_that_is_not_there_is_refused(
-    client: TestClient, job: dict[str, object], pick: str, problem: str
+    client: TestClient, job: dict[str, object], selector: str, problem: str
 ) -> None:
-    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params={"keep": [pick]})
+    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params={"keep": [selector]})
     assert response.status_code == 422
     assert response.json()["detail"].startswith(problem)
 
@@ -147,74 +150,78 @@ def test_an_object_that_is_not_there_is_refused(
 @pytest.mark.parametrize(
     "adjustment", [{"grow": 3}, {"shrink": 2}, {"fill_holes": True}, {"min_area": 400}, {"feather": 2.5}]
 )
-def test_adjustments_are_those_of_the_one_call(
+def test_adjustments_match_local_rendering(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes], clip: Path, adjustment: dict[str, Any]
 ) -> None:
     kind = "cutouts" if "feather" in adjustment else "masks"
-    written = unzipped(client.get(f"/v1/jobs/{job['id']}/results/{kind}", params=adjustment).content)
-    look = RenderOptions(**adjustment)
+    files = unzip(client.get(f"/v1/jobs/{job['id']}/results/{kind}", params=adjustment).content)
+    render_options = RenderOptions(**adjustment)
     for frame in open_frames(clip):
         name = f"{frame.name}.png"
-        found = SegmentedFrame.from_frame(frame, np.divide(gray(expected[name]), 255, dtype=np.float32))
-        shown = rendering.render_matte(found, look) if kind == "cutouts" else rendering.render_mask(found, look)
-        levels = gray(written[name])
-        if kind == "cutouts":  # of which `expected` has but 8 bits
-            np.testing.assert_allclose(levels[..., 3].astype(int), shown, atol=1)
+        segmented = SegmentedFrame.from_frame(frame, np.divide(gray(expected[name]), 255, dtype=np.float32))
+        expected_image = (
+            rendering.render_matte(segmented, render_options)
+            if kind == "cutouts"
+            else rendering.render_mask(segmented, render_options)
+        )
+        actual_image = gray(files[name])
+        if kind == "cutouts":  # `expected` has only 8 bits
+            np.testing.assert_allclose(actual_image[..., 3].astype(int), expected_image, atol=1)
         else:
-            np.testing.assert_array_equal(levels, shown)
+            np.testing.assert_array_equal(actual_image, expected_image)
 
 
-@pytest.mark.parametrize("asked", [{"grow": -1}, {"shrink": 101}, {"feather": "much"}, {"min_area": 0.5}])
+@pytest.mark.parametrize("adjustment", [{"grow": -1}, {"shrink": 101}, {"feather": "much"}, {"min_area": 0.5}])
 def test_an_adjustment_out_of_range_is_refused(
-    client: TestClient, job: dict[str, object], asked: dict[str, object]
+    client: TestClient, job: dict[str, object], adjustment: dict[str, object]
 ) -> None:
-    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=asked)
+    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=adjustment)
     assert response.status_code == 422
-    ((name, value),) = asked.items()
+    ((name, value),) = adjustment.items()
     assert response.json()["detail"].startswith(f"{name}={value}: ")
 
 
-def test_objects_are_listed_with_their_looks(client: TestClient, job: dict[str, object]) -> None:
+def test_objects_are_listed_with_frame_counts_and_thumbnails(client: TestClient, job: dict[str, object]) -> None:
     address = f"/v1/jobs/{job['id']}"
-    listed = client.get(f"{address}/objects").json()["objects"]
-    numbered = unzipped(client.get(f"{address}/results/palette", params={"objects": True}).content)
-    seen = [set(np.unique(palette(data))) - {0} for data in numbered.values()]
-    assert {one["number"] for one in listed} == set().union(*seen) != set()
-    for one in listed:
-        assert one["frames"] == sum(one["number"] in numbers for numbers in seen)
-        head, _, image = one["thumbnail"].partition(",")
+    objects = client.get(f"{address}/objects").json()["objects"]
+    palette_files = unzip(client.get(f"{address}/results/palette", params={"objects": True}).content)
+    ids_per_frame = [set(np.unique(palette(data))) - {0} for data in palette_files.values()]
+    assert {obj["number"] for obj in objects} == set().union(*ids_per_frame) != set()
+    for obj in objects:
+        assert obj["frames"] == sum(obj["number"] in object_ids for object_ids in ids_per_frame)
+        head, _, image = obj["thumbnail"].partition(",")
         assert head == "data:image/jpeg;base64"
         assert Image.open(io.BytesIO(base64.b64decode(image))).size == (240, 144)
 
 
-def test_the_preview_is_without_objects_that_are_left_out(client: TestClient, job: dict[str, object]) -> None:
+def test_the_preview_omits_dropped_objects(client: TestClient, job: dict[str, object]) -> None:
     address = f"/v1/jobs/{job['id']}"
-    numbers = [one["number"] for one in client.get(f"{address}/objects").json()["objects"]]
-    whole = decoded(client.get(f"{address}/preview").content)
-    without = decoded(client.get(f"{address}/preview", params={"drop": numbers}).content)
-    assert len(without) == len(whole)
-    assert max(picture[64:].max() for picture in whole) > 200
-    assert max(picture[64:].max() for picture in without) < 20
+    object_ids = [obj["number"] for obj in client.get(f"{address}/objects").json()["objects"]]
+    full_preview = decode_video(client.get(f"{address}/preview").content)
+    empty_preview = decode_video(client.get(f"{address}/preview", params={"drop": object_ids}).content)
+    assert len(empty_preview) == len(full_preview)
+    assert max(preview_image[64:].max() for preview_image in full_preview) > 200
+    assert max(preview_image[64:].max() for preview_image in empty_preview) < 20
 
 
 def test_videos_have_every_frame(client: TestClient, job: dict[str, object]) -> None:
     for kind, media_type in (("overlay", "video/mp4"), ("mask", "video/mp4"), ("cutout", "video/webm")):
         response = client.get(f"/v1/jobs/{job['id']}/results/{kind}")
         assert response.headers["content-type"] == media_type
-        rendering = decoded(response.content)
-        assert (len(rendering), rendering[0].shape) == (10, (64, 96, 3))
+        images = decode_video(response.content)
+        assert (len(images), images[0].shape) == (10, (64, 96, 3))
 
 
-def test_the_preview_has_frame_above_map(
+def test_the_preview_shows_the_frame_above_its_probability_map(
     client: TestClient, job: dict[str, object], expected: dict[str, bytes], clip: Path
 ) -> None:
-    rendering = decoded(client.get(f"/v1/jobs/{job['id']}/preview").content)
-    originals = decoded(clip.read_bytes())
-    assert len(rendering) == len(originals) == len(expected)
-    for picture, original, name in zip(rendering, originals, sorted(expected), strict=True):
-        assert picture.shape == (128, 96, 3)
-        assert np.abs(picture[:64].astype(int) - original).mean() < 8
-        assert np.abs(picture[64:, :, 0].astype(int) - gray(expected[name])).mean() < 4
+    preview = decode_video(client.get(f"/v1/jobs/{job['id']}/preview").content)
+    originals = decode_video(clip.read_bytes())
+    assert len(preview) == len(originals) == len(expected)
+    for preview_image, original, name in zip(preview, originals, sorted(expected), strict=True):
+        assert preview_image.shape == (128, 96, 3)
+        assert np.abs(preview_image[:64].astype(int) - original).mean() < 8
+        assert np.abs(preview_image[64:, :, 0].astype(int) - gray(expected[name])).mean() < 4
 
 
 def test_events_end_with_the_result(client: TestClient, clip: Path) -> None:
@@ -238,11 +245,11 @@ def test_frames_are_taken_in_the_order_they_come(
     ]
     job = wait(client, client.post("/v1/jobs", files=parts).json())
     assert (job["state"], job["frames_total"], job["error"]) == ("done", 6, None)
-    maps = unzipped(client.get(f"/v1/jobs/{job['id']}/results/probabilities").content)
+    maps = unzip(client.get(f"/v1/jobs/{job['id']}/results/probabilities").content)
     assert sorted(maps) == [f"{index:05d}.png" for index in range(6)]
-    rendering = decoded(client.get(f"/v1/jobs/{job['id']}/preview").content)
-    for picture, image in zip(rendering, images, strict=True):
-        assert np.abs(picture[:64].astype(int) - image).mean() < 10
+    preview = decode_video(client.get(f"/v1/jobs/{job['id']}/preview").content)
+    for preview_image, image in zip(preview, images, strict=True):
+        assert np.abs(preview_image[:64].astype(int) - image).mean() < 10
 
 
 def test_a_removed_job_is_gone(client: TestClient, clip: Path) -> None:
@@ -262,16 +269,16 @@ def test_a_damaged_video_is_done_with_a_warning(client: TestClient, tmp_path: Pa
 
 
 @pytest.mark.parametrize(("background", "rgb"), [("white", (255, 255, 255)), ("#203040", (0x20, 0x30, 0x40))])
-def test_a_composite_has_the_background_that_is_asked_for(
+def test_a_composite_has_the_requested_background(
     client: TestClient, job: dict[str, object], background: str, rgb: tuple[int, int, int]
 ) -> None:
-    fetched = f"/v1/jobs/{job['id']}/results/composites"
-    still = unzipped(client.get(fetched, params={"background": background, "threshold": 0.99}).content)["00000.png"]
-    assert (cv2.cvtColor(gray(still), cv2.COLOR_BGR2RGB)[0, 0] == rgb).all()
+    url = f"/v1/jobs/{job['id']}/results/composites"
+    png = unzip(client.get(url, params={"background": background, "threshold": 0.99}).content)["00000.png"]
+    assert (cv2.cvtColor(gray(png), cv2.COLOR_BGR2RGB)[0, 0] == rgb).all()
 
 
 @pytest.mark.parametrize("background", ["FILE", "video", "../video", "upload:../video", "blur:x", "white\n", ""])
-def test_no_file_of_the_server_is_a_background(
+def test_a_file_on_the_server_is_refused_as_background(
     client: TestClient, job: dict[str, object], background: str, tmp_path: Path
 ) -> None:
     if background == "FILE":
@@ -294,7 +301,7 @@ def test_a_background_can_be_uploaded(client: TestClient, job: dict[str, object]
         background = response.json()["background"]
         assert client.get(f"{address}/backgrounds/{background.partition(':')[2]}").content == content
         query = {"background": background, "threshold": 0.99}
-        images = unzipped(client.get(f"{address}/results/composites", params=query).content)
+        images = unzip(client.get(f"{address}/results/composites", params=query).content)
         assert len(images) == 10
         corner = cv2.cvtColor(gray(images["00009.png"]), cv2.COLOR_BGR2RGB)[0, 0]
         assert np.abs(corner.astype(int) - (250, 10, 20)).max() < 6
@@ -310,7 +317,7 @@ def test_a_bad_background_is_refused(client: TestClient, job: dict[str, object])
     assert (response.status_code, "no such file" in response.json()["detail"]) == (422, True)
 
 
-def test_a_transparent_video_is_refused_in_words(client: TestClient, job: dict[str, object]) -> None:
+def test_a_transparent_composite_video_is_refused_with_the_reason(client: TestClient, job: dict[str, object]) -> None:
     response = client.get(f"/v1/jobs/{job['id']}/results/composite", params={"background": "transparent"})
     assert response.status_code == 422
     assert "videos of this format have no alpha" in response.json()["detail"]

@@ -18,7 +18,7 @@ from isomer.serve import result_tasks
 
 
 def test_small_uploads_fit_into_a_small_storage(start: Start, clip: Path) -> None:
-    client = start(stand_ins.seeing, storage_mib=8, upload_mib=512)
+    client = start(stand_ins.segment_bright, storage_mib=8, upload_mib=512)
     assert wait(client, submit(client, clip))["state"] == "done"
 
 
@@ -30,7 +30,7 @@ def test_storage_is_limited(start: Start, clip: Path, tmp_path: Path) -> None:
     assert client.post("/v1/jobs", files={"video": large.read_bytes()}).status_code == 507
 
 
-def test_results_asked_for_together_stay_within_the_storage(start: Start, tmp_path: Path, clip: Path) -> None:
+def test_concurrent_results_stay_within_the_storage_limit(start: Start, tmp_path: Path, clip: Path) -> None:
     client = start(stand_ins.noisy, upload_mib=1, storage_mib=1)
     job = wait(client, submit(client, clip))
     results = f"/v1/jobs/{job['id']}/results/cutouts?threshold=0."
@@ -40,32 +40,37 @@ def test_results_asked_for_together_stay_within_the_storage(start: Start, tmp_pa
         return response.status_code, len(response.content)
 
     with ThreadPoolExecutor(9) as pool:
-        answers = list(pool.map(fetch, range(1, 10)))
-    sizes = [size for status, size in answers if status == 200]
+        responses = list(pool.map(fetch, range(1, 10)))
+    sizes = [size for status, size in responses if status == 200]
     assert sizes
-    assert [status for status, _ in answers if status != 200] == [507] * (9 - len(sizes))
+    assert [status for status, _ in responses if status != 200] == [507] * (9 - len(sizes))
     assert 2**20 - 2 * max(sizes) < sum(file.stat().st_size for file in tmp_path.glob("jobs/*/**/*")) <= 2**20
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full here")
-def test_a_full_disk_is_said(start: Start, tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_full_disk_is_reported_for_uploads_results_and_jobs(
+    start: Start, tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     client = start(stand_ins.quick)
     job = wait(client, submit(client, clip))
 
-    async def writing(*_: object) -> str:
+    async def write_to_full_disk(*_: object) -> str:
         Path("/dev/full").write_bytes(b"x")
         raise AssertionError
 
-    full = {"detail": "the storage is full; try again when old jobs have expired"}
-    for name, stand_in in (("job_routes.receive_form", writing), ("job_store.JobStore.save", stand_ins.filling)):
-        with monkeypatch.context() as patched:
-            patched.setattr(f"isomer.serve.{name}", stand_in)
+    full_disk_error = {"detail": "the storage is full; try again when old jobs have expired"}
+    for name, stand_in in (
+        ("job_routes.receive_form", write_to_full_disk),
+        ("job_store.JobStore.save", stand_ins.fail_with_full_disk),
+    ):
+        with monkeypatch.context() as patch:
+            patch.setattr(f"isomer.serve.{name}", stand_in)
             response = client.post("/v1/jobs", files={"video": clip.read_bytes()})
-        assert (response.status_code, response.json()) == (507, full)
+        assert (response.status_code, response.json()) == (507, full_disk_error)
         assert job_folders(tmp_path) == [job["id"]]
-    monkeypatch.setattr(result_tasks, "write_result", stand_ins.filling)
+    monkeypatch.setattr(result_tasks, "write_result", stand_ins.fail_with_full_disk)
     response = client.get(f"/v1/jobs/{job['id']}/results/masks")
-    assert (response.status_code, response.json()) == (507, full)
-    failing = start(stand_ins.filling, folder=tmp_path / "other")
-    failed = wait(failing, submit(failing, clip))
-    assert (failed["state"], failed["error"]) == ("failed", full["detail"])
+    assert (response.status_code, response.json()) == (507, full_disk_error)
+    failing_client = start(stand_ins.fail_with_full_disk, folder=tmp_path / "other")
+    failed_job = wait(failing_client, submit(failing_client, clip))
+    assert (failed_job["state"], failed_job["error"]) == ("failed", full_disk_error["detail"])

@@ -1,4 +1,4 @@
-"""Uploads: what is refused, and what it leaves."""
+"""Uploads: which are refused, and that they leave no files."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from isomer.media.images.files import encode_image
 
 
 def png_header(width: int, height: int) -> bytes:
-    """A PNG that claims a size, with next to no data: what decodes it makes room for all of it."""
+    """A PNG with almost no data whose header claims a size; a decoder would allocate all of it."""
 
     def chunk(kind: bytes, content: bytes) -> bytes:
         return struct.pack(">I4s", len(content), kind) + content + struct.pack(">I", zlib.crc32(kind + content))
@@ -106,33 +106,33 @@ def test_broken_forms_are_refused(start: Start, tmp_path: Path, clip: Path) -> N
 
 
 def test_frames_and_pixels_are_limited(start: Start, tmp_path: Path, clip: Path) -> None:
-    few = start(stand_ins.quick, frames=9)
-    response = few.post("/v1/jobs", files={"video": clip.read_bytes()})
+    few_frames_client = start(stand_ins.quick, frames=9)
+    response = few_frames_client.post("/v1/jobs", files={"video": clip.read_bytes()})
     assert (response.status_code, response.json()["detail"]) == (
         422,
         "video: 10 frames, the maximum is 9 (--frames of the server); use a shorter video",
     )
     frames = [("frames", encode_image(image)) for image in moving_square(10)]
-    assert few.post("/v1/jobs", files=frames).status_code == 422
-    assert few.post("/v1/jobs", files=frames[:9]).status_code == 202
-    small = start(stand_ins.quick, folder=tmp_path / "small", pixels=96 * 64 - 1)
-    response = small.post("/v1/jobs", files={"video": clip.read_bytes()})
+    assert few_frames_client.post("/v1/jobs", files=frames).status_code == 422
+    assert few_frames_client.post("/v1/jobs", files=frames[:9]).status_code == 202
+    few_pixels_client = start(stand_ins.quick, folder=tmp_path / "small", pixels=96 * 64 - 1)
+    response = few_pixels_client.post("/v1/jobs", files={"video": clip.read_bytes()})
     assert (response.status_code, "pixels" in response.text) == (422, True)
 
 
 def test_a_video_that_cannot_be_decoded_is_refused_with_the_reason(start: Start, clip: Path) -> None:
     client = start(stand_ins.quick)
-    for codec, said in (b"encv", "video: is encrypted"), (b"xyz1", "video: its codec"):
+    for codec, message in (b"encv", "video: is encrypted"), (b"xyz1", "video: its codec"):
         response = client.post("/v1/jobs", files={"video": clip.read_bytes().replace(b"avc1", codec)})
-        assert (response.status_code, said in response.text) == (422, True)
+        assert (response.status_code, message in response.text) == (422, True)
 
 
 def test_a_header_that_lies_about_the_size_is_refused(start: Start, tmp_path: Path) -> None:
     path = tmp_path / "lying.avi"
     write_mjpeg(path, (640, 480), count=3)
-    true, stated = struct.pack("<II", 640, 480), struct.pack("<II", 64, 48)
-    assert path.read_bytes().count(true) == 2
-    path.write_bytes(path.read_bytes().replace(true, stated))
+    true_size, false_size = struct.pack("<II", 640, 480), struct.pack("<II", 64, 48)
+    assert path.read_bytes().count(true_size) == 2
+    path.write_bytes(path.read_bytes().replace(true_size, false_size))
     client = start(stand_ins.quick, pixels=100_000)
     response = client.post("/v1/jobs", files={"video": path.read_bytes()})
     assert (response.status_code, "pixels" in response.text) == (422, True)
@@ -141,10 +141,10 @@ def test_a_header_that_lies_about_the_size_is_refused(start: Start, tmp_path: Pa
 @pytest.mark.parametrize("size", [(128, 64), (1920, 1088)])
 def test_frames_that_grow_midway_are_refused(start: Start, tmp_path: Path, size: tuple[int, int]) -> None:
     parts = [encode(tmp_path / "small.ts"), encode(tmp_path / "large.ts", size=size)]
-    grows = tmp_path / "grows.ts"
-    grows.write_bytes(b"".join(part.read_bytes() for part in parts))
+    growing_video = tmp_path / "grows.ts"
+    growing_video.write_bytes(b"".join(part.read_bytes() for part in parts))
     client = start(pixels=96 * 64)
-    job = wait(client, submit(client, grows))
+    job = wait(client, submit(client, growing_video))
     assert (job["state"], job["error"]) == (
         "failed",
         "video: has frames of more than 6144 pixels; make the video smaller",
@@ -165,29 +165,31 @@ def test_a_header_with_too_few_frames_is_no_way_around_the_limit(start: Start, t
 
 def test_large_uploads_are_refused(start: Start, tmp_path: Path) -> None:
     client = start(stand_ins.quick, upload_mib=1)
-    refused = client.post("/v1/jobs", files={"video": bytes(2**20)})
-    assert (refused.status_code, "--upload-mib" in refused.json()["detail"]) == (413, True)
+    response = client.post("/v1/jobs", files={"video": bytes(2**20)})
+    assert (response.status_code, "--upload-mib" in response.json()["detail"]) == (413, True)
 
-    def unannounced() -> Iterator[bytes]:
+    def chunked_body() -> Iterator[bytes]:
         yield b'--b\r\ncontent-disposition: form-data; name="video"\r\n\r\n'
         for _ in range(17):
             yield bytes(2**16)
 
     headers = {"content-type": "multipart/form-data; boundary=b"}
-    assert client.post("/v1/jobs", content=unannounced(), headers=headers).status_code == 413
+    assert client.post("/v1/jobs", content=chunked_body(), headers=headers).status_code == 413
     assert job_folders(tmp_path) == []
 
 
-@pytest.mark.parametrize(("query", "said"), [({}, "quality default, size 64"), ({"quality": "best"}, "quality best")])
-def test_a_job_has_the_quality_that_is_asked_for(start: Start, clip: Path, query: dict[str, str], said: str) -> None:
-    client = start(stand_ins.telling)
+@pytest.mark.parametrize(
+    ("query", "message"), [({}, "quality default, size 64"), ({"quality": "best"}, "quality best")]
+)
+def test_a_job_has_the_requested_quality(start: Start, clip: Path, query: dict[str, str], message: str) -> None:
+    client = start(stand_ins.fail_with_quality)
     with clip.open("rb") as content:
         job = client.post("/v1/jobs", params=query, files={"video": content}).json()
     assert job["quality"] == query.get("quality", "default")
-    assert wait(client, job)["error"].startswith(said)
+    assert wait(client, job)["error"].startswith(message)
 
 
-def test_another_quality_is_refused(start: Start, clip: Path, tmp_path: Path) -> None:
+def test_an_unknown_quality_is_refused(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start(stand_ins.quick)
     with clip.open("rb") as content:
         response = client.post("/v1/jobs", params={"quality": "perfect"}, files={"video": content})
@@ -197,7 +199,7 @@ def test_another_quality_is_refused(start: Start, clip: Path, tmp_path: Path) ->
 
 
 @pytest.mark.parametrize(
-    ("sent", "displayed"),
+    ("sent_name", "displayed_name"),
     [
         ("a%22b%22.mp4", 'a"b".mp4'),
         (".mp4", "video.mp4"),
@@ -206,9 +208,9 @@ def test_another_quality_is_refused(start: Start, clip: Path, tmp_path: Path) ->
         ("a" * 200 + ".mp4", "a" * 100 + "…" + "a" * 15 + ".mp4"),
     ],
 )
-def test_names_of_uploads_are_displayed(start: Start, clip: Path, sent: str, displayed: str) -> None:
-    client = start(stand_ins.seeing)
+def test_names_of_uploads_are_displayed(start: Start, clip: Path, sent_name: str, displayed_name: str) -> None:
+    client = start(stand_ins.segment_bright)
     form = b'--x\r\nContent-Disposition: form-data; name="video"; filename="%s"\r\n\r\n%s\r\n--x--\r\n'
     headers = {"Content-Type": "multipart/form-data; boundary=x"}
-    answer = client.post("/v1/jobs", content=form % (sent.encode(), clip.read_bytes()), headers=headers)
-    assert answer.json()["name"] == displayed
+    response = client.post("/v1/jobs", content=form % (sent_name.encode(), clip.read_bytes()), headers=headers)
+    assert response.json()["name"] == displayed_name
