@@ -1,4 +1,4 @@
-"""A server whose clients mean harm: it refuses, keeps its limits, and goes on serving those that do not."""
+"""Hostile clients: the server must refuse them, keep its limits and go on serving others."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import numpy as np
-from mutation import mutated
-from trial import MOST_MEMORY, Outcome, Verdict, orphans_of, processes_of
+from mutation import mutate_bytes
+from trial import MAX_MEMORY, Outcome, Verdict, orphans_of, processes_of
 
 _TOKEN = "sesame"
 _SECONDS = 120
-_PATIENCE = 2  # with an answer to what may be no whole request
+_SHORT_TIMEOUT = 2  # seconds to wait for the response to a request that may be incomplete
 _HEAD = b"POST /v1/jobs HTTP/1.1\r\nhost: localhost\r\nauthorization: bearer sesame\r\n"
 _FORM = b"content-type: multipart/form-data; boundary=b\r\n"
 _PART = b'--b\r\ncontent-disposition: form-data; name="video"; filename="v.mp4"\r\n\r\n'
@@ -29,7 +29,7 @@ _PART = b'--b\r\ncontent-disposition: form-data; name="video"; filename="v.mp4"\
 
 @dataclass(frozen=True)
 class Server:
-    """One that runs, and a good video."""
+    """A running server and a valid video for it."""
 
     port: int
     pid: int
@@ -40,10 +40,10 @@ class Server:
         """Open a connection."""
         return socket.create_connection(("127.0.0.1", self.port), timeout=_SECONDS)
 
-    def ask(self, request: bytes, patience: float = _SECONDS) -> tuple[int, bytes]:
+    def ask(self, request: bytes, timeout: float = _SECONDS) -> tuple[int, bytes]:
         """Send bytes, whatever they are, and return the status and the body of the answer; 0 for none in time."""
         with self.connect() as connection:
-            connection.settimeout(patience)
+            connection.settimeout(timeout)
             received = b""
             with contextlib.suppress(ConnectionError, TimeoutError):
                 connection.sendall(request)
@@ -56,9 +56,9 @@ class Server:
     def get(
         self, path: str, method: str = "GET", headers: bytes = b"authorization: Bearer sesame\r\n"
     ) -> tuple[int, bytes]:
-        """Ask as a client does."""
-        named = headers if b"host:" in headers else b"host: localhost\r\n" + headers
-        return self.ask(f"{method} {path} HTTP/1.1\r\nconnection: close\r\n".encode() + named + b"\r\n")
+        """Send a well-formed request and return status and body."""
+        all_headers = headers if b"host:" in headers else b"host: localhost\r\n" + headers
+        return self.ask(f"{method} {path} HTTP/1.1\r\nconnection: close\r\n".encode() + all_headers + b"\r\n")
 
     def submit(self, video: bytes) -> tuple[int, bytes]:
         """Submit a video."""
@@ -68,12 +68,12 @@ class Server:
 
 
 def idle(server: Server, random: np.random.Generator) -> str:
-    """More connections than there are places, which say nothing, or half a head."""
+    """Open more connections than the limit, which send nothing or half a header."""
     with contextlib.ExitStack() as stack:
-        for number in range(40):
+        for index in range(40):
             connection = stack.enter_context(server.connect())
             with contextlib.suppress(ConnectionError):
-                connection.sendall((b"", b"GET", b"GET / HTTP/1.1\r\nhost: x\r\n")[number % 3])
+                connection.sendall((b"", b"GET", b"GET / HTTP/1.1\r\nhost: x\r\n")[index % 3])
         deadline = time.monotonic() + 40
         while server.get("/health")[0] != 200:
             if time.monotonic() > deadline:
@@ -89,8 +89,8 @@ def slow(server: Server, random: np.random.Generator) -> str:
         connection.settimeout(0.2)
         for byte in _PART + bytes(200):
             with contextlib.suppress(TimeoutError):
-                if (said := connection.recv(100)) or said == b"":
-                    return "" if said.startswith(b"HTTP/1.1 408") else f"answered {said!r}"
+                if (response := connection.recv(100)) or response == b"":
+                    return "" if response.startswith(b"HTTP/1.1 408") else f"answered {response!r}"
             with contextlib.suppress(ConnectionError):
                 connection.sendall(bytes([byte]))
     return "a slow upload goes on"
@@ -108,11 +108,15 @@ def forms(server: Server, random: np.random.Generator) -> str:
     """Broken forms."""
     good = _PART + server.video[:20_000] + b"\r\n--b--\r\n"
     for _ in range(15):
-        body = mutated(good, random)
+        body = mutate_bytes(good, random)
         length = (len(body), len(body) + 50, max(0, len(body) - 50), 10**12)[random.integers(4)]
-        status, said = server.ask(_HEAD + _FORM + b"content-length: %d\r\n\r\n" % length + body, _PATIENCE)
-        if status not in (0, 202, 400, 408, 413, 415, 422, 429, 507) or (status > 202 and not _is_detail(said)):
-            return f"{status} {said[:200]!r}"
+        status, response_body = server.ask(
+            _HEAD + _FORM + b"content-length: %d\r\n\r\n" % length + body, _SHORT_TIMEOUT
+        )
+        if status not in (0, 202, 400, 408, 413, 415, 422, 429, 507) or (
+            status > 202 and not _is_detail(response_body)
+        ):
+            return f"{status} {response_body[:200]!r}"
     return ""
 
 
@@ -121,37 +125,41 @@ def requests(server: Server, random: np.random.Generator) -> str:
     query = b"GET /v1/jobs/x/results/masks?threshold=0.5 HTTP/1.1\r\n"
     good = query + b"host: localhost\r\nauthorization: Bearer sesame\r\n\r\n"
     for _ in range(60):
-        status, said = server.ask(mutated(good, random), _PATIENCE)
+        status, response_body = server.ask(mutate_bytes(good, random), _SHORT_TIMEOUT)
         if status >= 500:
-            return f"{status} {said[:200]!r}"
+            return f"{status} {response_body[:200]!r}"
     return ""
 
 
 def oversized(server: Server, random: np.random.Generator) -> str:
     """Uploads beyond the limit, announced and not."""
-    status, said = server.ask(_HEAD + _FORM + b"content-length: 99999999\r\n\r\n", _PATIENCE)
-    if status != 413 or b"upload_mib" not in said:
-        return f"{status} {said!r}"
+    status, response_body = server.ask(_HEAD + _FORM + b"content-length: 99999999\r\n\r\n", _SHORT_TIMEOUT)
+    if status != 413 or b"upload_mib" not in response_body:
+        return f"{status} {response_body!r}"
     body = b"".join(b"%x\r\n%s\r\n" % (2**16, bytes(2**16)) for _ in range(40))
-    status, said = server.ask(_HEAD + _FORM + b"transfer-encoding: chunked\r\n\r\n" + body, _PATIENCE)
-    return "" if status in (0, 400, 413) else f"{status} {said!r}"
+    status, response_body = server.ask(_HEAD + _FORM + b"transfer-encoding: chunked\r\n\r\n" + body, _SHORT_TIMEOUT)
+    return "" if status in (0, 400, 413) else f"{status} {response_body!r}"
 
 
 def tokens(server: Server, random: np.random.Generator) -> str:
-    """Tokens that are not the one, hosts and origins of others."""
+    """Wrong tokens, and foreign hosts and origins."""
     for path in ("/v1/jobs/x", "/metrics", "/openapi.json", "/example.mp4"):
-        for sent in (
+        for header in (
             b"",
             b"authorization: Bearer\r\n",
             b"authorization: Bearer \xff\r\n",
             b"authorization: Basic sesame\r\n",
         ):
-            if server.get(path, headers=sent)[0] != 401:
-                return f"{path} with {sent!r}"
-    for sent in (b"host: [::1\r\n", b"host: evil.example\r\n", b"host: localhost\r\norigin: https://evil.example\r\n"):
-        status, _ = server.get("/metrics", headers=sent + b"authorization: bearer sesame\r\n")
+            if server.get(path, headers=header)[0] != 401:
+                return f"{path} with {header!r}"
+    for header in (
+        b"host: [::1\r\n",
+        b"host: evil.example\r\n",
+        b"host: localhost\r\norigin: https://evil.example\r\n",
+    ):
+        status, _ = server.get("/metrics", headers=header + b"authorization: bearer sesame\r\n")
         if status not in (400, 403):
-            return f"{status} for {sent!r}"
+            return f"{status} for {header!r}"
     return "" if server.get("/metrics", headers=b"authorization: bEARER sesame\r\n")[0] == 200 else "the token"
 
 
@@ -165,35 +173,38 @@ def values(server: Server, random: np.random.Generator) -> str:
         "?threshold=",
         "?threshold=0.5" * 50,
     ):
-        status, said = server.get(f"/v1/jobs/x/results/masks{path}")
-        if status not in (404, 422) or not _is_detail(said):
-            return f"{path}: {status} {said!r}"
+        status, response_body = server.get(f"/v1/jobs/x/results/masks{path}")
+        if status not in (404, 422) or not _is_detail(response_body):
+            return f"{path}: {status} {response_body!r}"
     return ""
 
 
 def videos(server: Server, random: np.random.Generator) -> str:
     """Broken videos: each is refused or its job ends."""
     for _ in range(5):
-        status, said = server.submit(mutated(server.video, random))
+        status, response_body = server.submit(mutate_bytes(server.video, random))
         if status not in (202, 422, 429):
-            return f"{status} {said!r}"
-        if status == 202 and (ended := _final(server, json.loads(said)["id"])) not in ("done", "failed"):
-            return f"the job is {ended}"
+            return f"{status} {response_body!r}"
+        if status == 202 and (state := _wait_for_final_state(server, json.loads(response_body)["id"])) not in (
+            "done",
+            "failed",
+        ):
+            return f"the job is {state}"
     return ""
 
 
 def quota(server: Server, random: np.random.Generator) -> str:
     """More results than the storage takes, asked for at the same time."""
-    status, said = server.submit(server.video)
+    status, response_body = server.submit(server.video)
     if status != 202:
-        return "" if status == 507 else f"{status} {said!r}"
-    job = json.loads(said)["id"]
-    if _final(server, job) != "done":
+        return "" if status == 507 else f"{status} {response_body!r}"
+    job = json.loads(response_body)["id"]
+    if _wait_for_final_state(server, job) != "done":
         return "the job is not done"
     codes = [server.get(f"/v1/jobs/{job}/results/prores?threshold=0.{n:02d}")[0] for n in range(10, 90, 4)]
-    kept = sum(file.stat().st_size for file in server.jobs.rglob("*") if file.is_file())
-    if not set(codes) <= {200, 507} or kept > 3.2 * 2**20:
-        return f"{codes}, {kept} bytes"
+    stored_bytes = sum(file.stat().st_size for file in server.jobs.rglob("*") if file.is_file())
+    if not set(codes) <= {200, 507} or stored_bytes > 3.2 * 2**20:
+        return f"{codes}, {stored_bytes} bytes"
     server.get(f"/v1/jobs/{job}", "DELETE")
     return ""
 
@@ -205,23 +216,23 @@ CASES = [(name,) for name in ABUSES]
 
 
 def server(folder: Path, samples: Path, random: np.random.Generator, abuse: str) -> Verdict:
-    """Abuse a server, then use it as it is meant, then end it."""
-    with _serving(folder, (samples / "clip.mp4").read_bytes()) as serving:
-        said = ABUSES[abuse](serving, random)
+    """Abuse a server, check that it still segments a valid video, then stop it."""
+    with _serving(folder, (samples / "clip.mp4").read_bytes()) as running_server:
+        problem = ABUSES[abuse](running_server, random)
         log = (folder / "log").read_text(errors="replace")
-        if said:
-            return Verdict(Outcome.wrong, said)
+        if problem:
+            return Verdict(Outcome.wrong, problem)
         if "Traceback" in log:
             return Verdict(Outcome.traceback, log[-2000:])
-        if not Path(f"/proc/{serving.pid}").exists():
+        if not Path(f"/proc/{running_server.pid}").exists():
             return Verdict(Outcome.crash, log[-2000:])
-        if (held := _most_memory(serving.pid)) > MOST_MEMORY:
-            return Verdict(Outcome.memory, f"{held / 2**30:.1f} GB")
+        if (peak_bytes := _peak_memory(running_server.pid)) > MAX_MEMORY:
+            return Verdict(Outcome.memory, f"{peak_bytes / 2**30:.1f} GB")
         time.sleep(1)
-        status, answer = serving.submit(serving.video)
-        if status != 202 or _final(serving, json.loads(answer)["id"]) != "done":
+        status, answer = running_server.submit(running_server.video)
+        if status != 202 or _wait_for_final_state(running_server, json.loads(answer)["id"]) != "done":
             return Verdict(Outcome.wrong, f"afterwards, a good video got {status} {answer!r}")
-    orphans = orphans_of(serving.pid)
+    orphans = orphans_of(running_server.pid)
     return Verdict(Outcome.leftovers, f"processes {orphans}") if orphans else Verdict(Outcome.right)
 
 
@@ -252,29 +263,31 @@ def _serving(folder: Path, video: bytes) -> Iterator[Server]:
         process.wait()
 
 
-def _final(server: Server, job: str) -> str:
-    """Wait for the state that a job keeps."""
+def _wait_for_final_state(server: Server, job: str) -> str:
+    """Wait for the final state of a job and return it."""
     deadline = time.monotonic() + _SECONDS
     while time.monotonic() < deadline:
-        status, said = server.get(f"/v1/jobs/{job}")
-        if status == 200 and (state := json.loads(said)["state"]) not in ("queued", "running"):
+        status, response_body = server.get(f"/v1/jobs/{job}")
+        if status == 200 and (state := json.loads(response_body)["state"]) not in ("queued", "running"):
             return str(state)
         time.sleep(0.2)
     return "without end"
 
 
-def _is_detail(said: bytes) -> bool:
+def _is_detail(response_body: bytes) -> bool:
     try:
-        document = json.loads(said)
+        document = json.loads(response_body)
     except ValueError:
-        return said.startswith((b"Invalid HTTP", b"Service Unavailable"))
+        return response_body.startswith((b"Invalid HTTP", b"Service Unavailable"))
     return document.keys() == {"detail"} and isinstance(document["detail"], str)
 
 
-def _most_memory(session: int) -> int:
-    """Return the most that a process of a session held, in bytes."""
-    held = [0]
+def _peak_memory(session: int) -> int:
+    """Return the highest peak memory of the processes of a session, in bytes."""
+    peak_bytes = [0]
     for process in processes_of(session):
         with contextlib.suppress(OSError):
-            held += [1024 * int(n) for n in re.findall(r"VmHWM:\s+(\d+)", Path(f"/proc/{process}/status").read_text())]
-    return max(held)
+            peak_bytes += [
+                1024 * int(n) for n in re.findall(r"VmHWM:\s+(\d+)", Path(f"/proc/{process}/status").read_text())
+            ]
+    return max(peak_bytes)

@@ -1,4 +1,4 @@
-"""The development cases: what people reported, of which each has a right result."""
+"""The development cases: reported problems, each with a check of its output."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from trial import Outcome, Verdict
 
 FOLDER = Path(__file__).parents[3] / "shared" / "cases"
 _SECONDS = 600
-# What the cases call has another name now; and a machine that has other work to do needs time.
+# Updates to the scripts of the cases: renamed APIs, and longer timeouts for a busy machine.
 _RENAMED = {
     "[p for _,p in": "[p.probability for p in",
     "isomer.segment.cache": "isomer.runtime.cache",
@@ -25,43 +25,46 @@ _RENAMED = {
 }
 
 
-def _numbers(pattern: str, said: str) -> list[float]:
-    return [float(number) for number in re.findall(pattern, said)]
+def _numbers(pattern: str, output: str) -> list[float]:
+    return [float(number) for number in re.findall(pattern, output)]
 
 
 def _same(pattern: str, tolerance: float = 0) -> Callable[[str], bool]:
-    """Whether there are numbers, and all of them are within a tolerance of the first."""
-    return lambda said: bool(found := _numbers(pattern, said)) and max(abs(n - found[0]) for n in found) <= tolerance
+    """Return a check that the output has numbers, all within a tolerance of the first."""
+    return lambda output: (
+        bool(numbers := _numbers(pattern, output)) and max(abs(n - numbers[0]) for n in numbers) <= tolerance
+    )
 
 
-def _near(numbers: list[float], wanted: float, tolerance: float) -> bool:
-    return bool(numbers) and all(abs(number - wanted) <= tolerance for number in numbers)
+def _near(numbers: list[float], expected: float, tolerance: float) -> bool:
+    return bool(numbers) and all(abs(number - expected) <= tolerance for number in numbers)
 
 
 RIGHT: dict[str, Callable[[str], bool]] = {
-    "01": lambda said: _numbers(r"counts (\d+)", said) == _numbers(r"masks: (\d+)", said) == [24, 24, 4],
-    "02": lambda said: len(found := _numbers(r"b_masks ([\d.]+)", said)) == 3 and min(found) > 0.95,
-    "03": lambda said: set(_numbers(r"\d: ([\d.]+)", said)) == {0.0} and "True" not in said,
-    "04": lambda said: _near(_numbers(r"(?:format,|transcode: )([\d.]+)", said), 3.33, 0.1),
-    "06": lambda said: said.count("notes ('") == 3,
-    "07": lambda said: (
-        len(re.findall("InputError|ArgumentError", said)) + len(re.findall(r"IoU with the right masks 1\.000", said))
+    "01": lambda message: _numbers(r"counts (\d+)", message) == _numbers(r"masks: (\d+)", message) == [24, 24, 4],
+    "02": lambda message: len(numbers := _numbers(r"b_masks ([\d.]+)", message)) == 3 and min(numbers) > 0.95,
+    "03": lambda message: set(_numbers(r"\d: ([\d.]+)", message)) == {0.0} and "True" not in message,
+    "04": lambda message: _near(_numbers(r"(?:format,|transcode: )([\d.]+)", message), 3.33, 0.1),
+    "06": lambda message: message.count("notes ('") == 3,
+    "07": lambda message: (
+        len(re.findall("InputError|ArgumentError", message))
+        + len(re.findall(r"IoU with the right masks 1\.000", message))
         == 6
     ),
-    "08": lambda said: "InputError" in said or "exit code 0" in said,
-    "09": lambda said: not re.search("Error|Exception|Could|Incorrect", said),
-    "10": lambda said: not re.search(r"(TERM|HUP): \S", said),
-    "11": lambda said: _same(r"contrast ([\d.]+)", 5)(said) and _same(r"saturation ([\d.]+)", 5)(said),
-    "12": lambda said: "count 40" in said and "warning" not in said,
-    "13": lambda said: len(_numbers(r"(\d+)[,\]]", said)) in (0, 40) and "Traceback" not in said,
-    "14": lambda said: "40 frames: wrote" in said,
-    "15": lambda said: _near(_numbers(r"([\d.]+) s\n", said), 2.7, 0.01),
-    "17": lambda said: "Traceback" not in said and "\u65e5\u672c_overlay.mp4" in said,
-    "18": lambda said: "in the folder: 10" in said,
-    "19": lambda said: "index created" in said,
-    "20": lambda said: all(
-        _near(_numbers(rf"read \[\s*{before}(\d+)", said), level, 3)
-        for before, level in (("", 219), (r"\d+\s+", 29), (r"\d+\s+\d+\s+", 14))  # as BT.709 has what is stored
+    "08": lambda message: "InputError" in message or "exit code 0" in message,
+    "09": lambda message: not re.search("Error|Exception|Could|Incorrect", message),
+    "10": lambda message: not re.search(r"(TERM|HUP): \S", message),
+    "11": lambda message: _same(r"contrast ([\d.]+)", 5)(message) and _same(r"saturation ([\d.]+)", 5)(message),
+    "12": lambda message: "count 40" in message and "warning" not in message,
+    "13": lambda message: len(_numbers(r"(\d+)[,\]]", message)) in (0, 40) and "Traceback" not in message,
+    "14": lambda message: "40 frames: wrote" in message,
+    "15": lambda message: _near(_numbers(r"([\d.]+) s\n", message), 2.7, 0.01),
+    "17": lambda message: "Traceback" not in message and "\u65e5\u672c_overlay.mp4" in message,
+    "18": lambda message: "in the folder: 10" in message,
+    "19": lambda message: "index created" in message,
+    "20": lambda message: all(
+        _near(_numbers(rf"read \[\s*{before}(\d+)", message), level, 3)
+        for before, level in (("", 219), (r"\d+\s+", 29), (r"\d+\s+\d+\s+", 14))  # stored values as BT.709
     ),
 }
 CASES = [(path.name,) for path in sorted(FOLDER.glob("[0-9]*"))]
@@ -82,7 +85,7 @@ def case(folder: Path, samples: Path, random: np.random.Generator, name: str) ->
     shell = 'python "$1"' if name.endswith(".py") else 'bash "$1"'
     script = f'. "{folder}/env.sh"; {shell}'
     try:
-        done = subprocess.run(
+        process = subprocess.run(
             ["bash", "-c", script, "bash", str(folder / name)],
             cwd=Path(__file__).parents[2],
             env=os.environ | {"PATH": path, "TMPDIR": str(folder)},
@@ -93,5 +96,5 @@ def case(folder: Path, samples: Path, random: np.random.Generator, name: str) ->
         )
     except subprocess.TimeoutExpired:
         return Verdict(Outcome.hang)
-    said = done.stdout.decode(errors="replace")
-    return Verdict(Outcome.right if RIGHT[name[:2]](said) else Outcome.wrong, said)
+    output = process.stdout.decode(errors="replace")
+    return Verdict(Outcome.right if RIGHT[name[:2]](output) else Outcome.wrong, output)

@@ -1,4 +1,4 @@
-"""Broken files of every kind that is read, for the verb that reads them."""
+"""Broken files of every kind that is read, for the command that reads them."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 import yaml
-from mutation import mutated, mutated_document
+from mutation import mutate_bytes, mutate_document
 from trial import Command, Verdict, judge, run
 
 from isomer.batch.options import BatchOptions
@@ -24,49 +24,49 @@ _RECIPES = Path(__file__).parents[2] / "configs"
 
 def media(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Decode a broken video to its end; every twentieth one is segmented."""
-    source = _any(samples / "videos", random)
-    video = _broken(source, folder / source.name, random)
+    source = _random_file(samples / "videos", random)
+    video = _write_broken(source, folder / source.name, random)
     if random.random() < 0.05:
-        return _judged(
+        return _run_and_judge(
             ["segment", video.name, "-o", "out", "--output", "masks", *NETWORK], folder, ["out"], is_fresh=True
         )
-    return _judged(["convert", video.name, "-o", "out"], folder, ["out"])
+    return _run_and_judge(["convert", video.name, "-o", "out"], folder, ["out"])
 
 
 def images(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Read a broken image as a mask, as a frame, as a prediction and as an annotation."""
-    source = _any(samples / "images", random)
+    source = _random_file(samples / "images", random)
     match random.integers(0, 4):
         case 0:
             (folder / "masks").mkdir()
-            _broken(source, folder / "masks" / source.name, random)
-            return _judged(["convert", "masks", "-o", "out"], folder, ["out"])
+            _write_broken(source, folder / "masks" / source.name, random)
+            return _run_and_judge(["convert", "masks", "-o", "out"], folder, ["out"])
         case 1:
             shutil.copytree(samples / "dataset", folder / "dataset")
             kind = ("JPEGImages", "Annotations")[random.integers(2)]
-            frame = _any(folder / "dataset" / kind / "a", random)
+            frame = _random_file(folder / "dataset" / kind / "a", random)
             frame.unlink()
-            _broken(source, frame.with_suffix(source.suffix), random)
+            _write_broken(source, frame.with_suffix(source.suffix), random)
             command = ["prepare", "dataset", "out", "--flow", "none"]
-            return _judged(command, folder, ["out"], may_partly_fail=True)
+            return _run_and_judge(command, folder, ["out"], may_partly_fail=True)
         case _ as which:
             for name in ("dataset/Annotations", "maps"):
                 shutil.copytree(samples / name, folder / name)
-            frame = _any(folder / ("maps/a" if which == 2 else "dataset/Annotations/a"), random)
-            _broken(source, frame, random)
+            frame = _random_file(folder / ("maps/a" if which == 2 else "dataset/Annotations/a"), random)
+            _write_broken(source, frame, random)
             task = ("zvos", "vsod")[random.integers(2)]
-            return _judged(["evaluate", task, "maps", "dataset/Annotations", "--workers", "1"], folder)
+            return _run_and_judge(["evaluate", task, "maps", "dataset/Annotations", "--workers", "1"], folder)
 
 
 def documents(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Convert broken COCO, polygons and YouTube-VIS."""
     name = ("coco", "polygons", "vis")[random.integers(3)]
-    _broken_document(samples / f"{name}.json", folder / "in.json", random, json.loads, json.dumps)
-    return _judged(["convert", "in.json", "-o", "out"], folder, ["out"])
+    _write_broken_document(samples / f"{name}.json", folder / "in.json", random, json.loads, json.dumps)
+    return _run_and_judge(["convert", "in.json", "-o", "out"], folder, ["out"])
 
 
 def manifests(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
-    """Go on with a batch whose manifest is broken."""
+    """Resume a batch whose manifest is broken."""
     (folder / "out").mkdir()
     shutil.copy(samples / "clip.mp4", folder)
     video = str(folder / "clip.mp4")
@@ -74,38 +74,38 @@ def manifests(folder: Path, samples: Path, random: np.random.Generator) -> Verdi
     settings = BatchOptions(size=64, formats=("masks",)).output_settings()
     manifest = {"settings": settings, "videos": {video: record}}
     (folder / "good.json").write_text(json.dumps(manifest))
-    _broken_document(folder / "good.json", folder / "out" / "manifest.json", random, json.loads, json.dumps)
+    _write_broken_document(folder / "good.json", folder / "out" / "manifest.json", random, json.loads, json.dumps)
     command = ["batch", "clip.mp4", "-o", "out", "--output", "masks", *NETWORK]
-    return _judged(command, folder, may_partly_fail=True, is_fresh=True)
+    return _run_and_judge(command, folder, may_partly_fail=True, is_fresh=True)
 
 
-def recipes(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
-    """Read a broken recipe."""
-    source, target = _any(_RECIPES, random), folder / "recipe.yaml"
-    _broken_document(source, target, random, yaml.safe_load, yaml.safe_dump)
-    return _judged(lambda: load_config(target), folder)
+def configs(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
+    """Read a broken config."""
+    source, target = _random_file(_RECIPES, random), folder / "recipe.yaml"
+    _write_broken_document(source, target, random, yaml.safe_load, yaml.safe_dump)
+    return _run_and_judge(lambda: load_config(target), folder)
 
 
 def checkpoints(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Load a broken checkpoint, of either format."""
-    source = _any(samples / "checkpoints", random)
-    broken = _broken(source, folder / source.name, random)
-    return _judged(lambda: load_checkpoint(broken), folder)
+    source = _random_file(samples / "checkpoints", random)
+    broken = _write_broken(source, folder / source.name, random)
+    return _run_and_judge(lambda: load_checkpoint(broken), folder)
 
 
 def flows(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Read a broken flow."""
-    broken = _broken(samples / "plain.flo", folder / "plain.flo", random)
-    return _judged(lambda: read_flo(broken), folder)
+    broken = _write_broken(samples / "plain.flo", folder / "plain.flo", random)
+    return _run_and_judge(lambda: read_flo(broken), folder)
 
 
 def zips(folder: Path, samples: Path, random: np.random.Generator) -> Verdict:
     """Convert a broken zip of masks."""
-    _broken(samples / "masks.zip", folder / "masks.zip", random)
-    return _judged(["convert", "masks.zip", "-o", "out"], folder, ["out"])
+    _write_broken(samples / "masks.zip", folder / "masks.zip", random)
+    return _run_and_judge(["convert", "masks.zip", "-o", "out"], folder, ["out"])
 
 
-def _judged(
+def _run_and_judge(
     command: Command,
     folder: Path,
     outputs: Sequence[str] = (),
@@ -113,21 +113,21 @@ def _judged(
     may_partly_fail: bool = False,
     is_fresh: bool = False,
 ) -> Verdict:
-    ended = run(command, folder, is_fresh=is_fresh)
-    return judge(ended, folder, [folder / name for name in outputs], may_partly_fail=may_partly_fail)
+    result = run(command, folder, is_fresh=is_fresh)
+    return judge(result, folder, [folder / name for name in outputs], may_partly_fail=may_partly_fail)
 
 
-def _any(folder: Path, random: np.random.Generator) -> Path:
+def _random_file(folder: Path, random: np.random.Generator) -> Path:
     files = sorted(folder.iterdir())
     return files[random.integers(len(files))]
 
 
-def _broken(source: Path, target: Path, random: np.random.Generator) -> Path:
-    target.write_bytes(mutated(source.read_bytes(), random))
+def _write_broken(source: Path, target: Path, random: np.random.Generator) -> Path:
+    target.write_bytes(mutate_bytes(source.read_bytes(), random))
     return target
 
 
-def _broken_document(
+def _write_broken_document(
     source: Path,
     target: Path,
     random: np.random.Generator,
@@ -136,6 +136,6 @@ def _broken_document(
 ) -> None:
     """Break the values of a document or, one time in three, its bytes."""
     if random.random() < 1 / 3:
-        _broken(source, target, random)
+        _write_broken(source, target, random)
     else:
-        target.write_text(dump(mutated_document(load(source.read_text()), random)))
+        target.write_text(dump(mutate_document(load(source.read_text()), random)))

@@ -33,9 +33,9 @@ class Kind(NamedTuple):
     """A kind of tries.
 
     Attributes:
-        attempt: makes the try in its empty folder, with the samples' folder at hand.
-        tries: how many a whole campaign makes, of broken files.
-        cases: further arguments of each try, where these can be counted.
+        attempt: function that runs one try, given an empty folder and the folder of the samples.
+        tries: number of tries in a whole campaign, for kinds that break files at random.
+        cases: further arguments of each try, for kinds with a fixed list of tries.
     """
 
     attempt: Callable[..., Verdict]
@@ -44,7 +44,7 @@ class Kind(NamedTuple):
 
 
 _ENVIRONMENT = {  # read when libraries are loaded
-    "OPENCV_LOG_LEVEL": "SILENT",  # as the command has it
+    "OPENCV_LOG_LEVEL": "SILENT",  # as the command sets it
     "OMP_NUM_THREADS": "1",  # threads do not survive the forks of tries
     "OPENBLAS_NUM_THREADS": "1",
 }
@@ -53,7 +53,7 @@ KINDS = {
     "images": Kind(fuzzing.images, 1000),
     "documents": Kind(fuzzing.documents, 600),
     "manifests": Kind(fuzzing.manifests, 60),
-    "recipes": Kind(fuzzing.recipes, 600),
+    "recipes": Kind(fuzzing.configs, 600),
     "checkpoints": Kind(fuzzing.checkpoints, 300),
     "flows": Kind(fuzzing.flows, 200),
     "zips": Kind(fuzzing.zips, 300),
@@ -86,17 +86,19 @@ def main() -> int:
     faults = 0
     for name in arguments.kinds:
         kind, start = KINDS[name], time.monotonic()
-        chosen = [arguments.only] if arguments.only is not None else _chosen(kind, arguments.share, arguments.seed)
+        indices = (
+            [arguments.only] if arguments.only is not None else _select_tries(kind, arguments.share, arguments.seed)
+        )
         counts[name] = Counter()
-        for number in chosen:
-            verdict = _attempt(kind, root, name, number, arguments.seed, arguments.only is not None)
+        for index in indices:
+            verdict = _attempt(kind, root, name, index, arguments.seed, arguments.only is not None)
             counts[name][verdict.outcome] += 1
             if verdict.outcome not in (Outcome.right, Outcome.refused) or arguments.only is not None:
                 faults += verdict.outcome not in (Outcome.right, Outcome.refused)
-                case = kind.cases[number] if kind.cases else ""
-                said = f"{verdict.outcome.value}: {verdict.said.strip()}"
-                print(f"'{name}' --only {number} {case}: {said}", file=sys.stderr, flush=True)
-        print(f"{name}: {len(chosen)} tries in {time.monotonic() - start:.0f} s", file=sys.stderr, flush=True)
+                case = kind.cases[index] if kind.cases else ""
+                message = f"{verdict.outcome.value}: {verdict.message.strip()}"
+                print(f"'{name}' --only {index} {case}: {message}", file=sys.stderr, flush=True)
+        print(f"{name}: {len(indices)} tries in {time.monotonic() - start:.0f} s", file=sys.stderr, flush=True)
     _print(counts)
     if arguments.only is None:
         shutil.rmtree(root)
@@ -105,23 +107,23 @@ def main() -> int:
     return 1 if faults else 0
 
 
-def _chosen(kind: Kind, share: float, seed: int) -> list[int]:
+def _select_tries(kind: Kind, fraction: float, seed: int) -> list[int]:
     if kind.tries:
-        return list(range(max(1, round(share * kind.tries))))
+        return list(range(max(1, round(fraction * kind.tries))))
     order = np.random.default_rng(seed).permutation(len(kind.cases))
-    return sorted(int(number) for number in order[: max(1, round(share * len(order)))])
+    return sorted(int(index) for index in order[: max(1, round(fraction * len(order)))])
 
 
-def _attempt(kind: Kind, root: Path, name: str, number: int, seed: int, is_kept: bool) -> Verdict:
-    random = np.random.default_rng([seed, zlib.crc32(name.encode()), number])
-    folder = root / str(number)  # short, as names of sockets have to be
+def _attempt(kind: Kind, root: Path, name: str, index: int, seed: int, keeps_folder: bool) -> Verdict:
+    random = np.random.default_rng([seed, zlib.crc32(name.encode()), index])
+    folder = root / str(index)  # short, as names of sockets have to be
     folder.mkdir()
     try:
-        return kind.attempt(folder, root / "samples", random, *(kind.cases[number] if kind.cases else ()))
-    except Exception:  # of the campaign itself; the other tries go on
+        return kind.attempt(folder, root / "samples", random, *(kind.cases[index] if kind.cases else ()))
+    except Exception:  # an error in the campaign itself; the other tries go on
         return Verdict(Outcome.wrong, traceback.format_exc())
     finally:
-        if not is_kept:
+        if not keeps_folder:
             shutil.rmtree(folder, ignore_errors=True)
 
 
@@ -129,8 +131,8 @@ def _print(counts: dict[str, Counter[Outcome]]) -> None:
     columns = [outcome.value for outcome in Outcome]
     print(f"| kind | tries | {' | '.join(columns)} |")
     print("| --- |" + " --: |" * (1 + len(columns)))
-    for name, counted in counts.items():
-        cells = [str(counted.total()), *(str(counted[outcome]) for outcome in Outcome)]
+    for name, outcome_counts in counts.items():
+        cells = [str(outcome_counts.total()), *(str(outcome_counts[outcome]) for outcome in Outcome)]
         print(f"| {name} | {' | '.join(cells)} |")
 
 

@@ -20,7 +20,7 @@ from isomer.model.weights import BUNDLED_WEIGHTS
 
 FRAMES, WIDTH, HEIGHT = 10, 96, 64
 
-_RECIPE = {
+_CONFIG = {
     "output": "out",
     "log_every": 1,
     "save_every": 1,
@@ -48,32 +48,34 @@ _VIDEOS = {  # by name: codec, pixel format
 }
 
 
-def pictures(count: int = FRAMES) -> list[tuple[NDArray[np.uint8], NDArray[np.uint8]]]:
+def draw_frames(count: int = FRAMES) -> list[tuple[NDArray[np.uint8], NDArray[np.uint8]]]:
     """RGB [H, W, 3] and mask [H, W] of each frame."""
     noise = np.random.default_rng(0).integers(40, 90, (HEIGHT, WIDTH, 3), np.uint8)
-    made = []
+    frames = []
     for index in range(count):
         mask = np.zeros((HEIGHT, WIDTH), np.uint8)
         left = 8 + 3 * (index % 20)
         mask[20:44, left : left + 24] = 255
-        made.append((np.where(mask[..., None] > 0, np.uint8((220, 180, 60)), noise), mask))
-    return made
+        frames.append((np.where(mask[..., None] > 0, np.uint8((220, 180, 60)), noise), mask))
+    return frames
 
 
-def write_video(path: Path, images: list[NDArray[np.uint8]], codec: str = "libx264", kind: str = "yuv420p") -> None:
+def write_video(
+    path: Path, images: list[NDArray[np.uint8]], codec: str = "libx264", pixel_format: str = "yuv420p"
+) -> None:
     """Encode RGB images."""
     with av.open(str(path), "w") as container:
         options = {"cpu-used": "8", "deadline": "realtime"} if codec == "libvpx-vp9" else {}
         stream = container.add_stream(codec, rate=25, options=options)
-        stream.width, stream.height, stream.pix_fmt = images[0].shape[1], images[0].shape[0], kind
+        stream.width, stream.height, stream.pix_fmt = images[0].shape[1], images[0].shape[0], pixel_format
         for image in images:
             container.mux(stream.encode(av.VideoFrame.from_ndarray(image, "rgb24")))
         container.mux(stream.encode(None))
 
 
 def make(folder: Path) -> None:
-    """Write the samples: files of every kind that is read, and what each verb takes."""
-    images, masks = (list(several) for several in zip(*pictures(), strict=True))
+    """Write the samples: files of every format that is read, and the input of each command."""
+    images, masks = (list(sequence) for sequence in zip(*draw_frames(), strict=True))
     (folder / "videos").mkdir(parents=True)
     for name, (codec, kind) in _VIDEOS.items():
         write_video(folder / "videos" / name, images, codec, kind)
@@ -91,26 +93,26 @@ def make(folder: Path) -> None:
     for name, data in encoded.items():
         (folder / "images" / name).write_bytes(data)
     for name in ("a", "b"):
-        for index, (image, mask) in enumerate(pictures(4)):
+        for index, (image, mask) in enumerate(draw_frames(4)):
             write_image(folder / "dataset" / "JPEGImages" / name / f"{index:05d}.jpg", image)
             write_image(folder / "dataset" / "Annotations" / name / f"{index:05d}.png", mask)
             write_image(folder / "maps" / name / f"{index:05d}.png", mask)
     (folder / "checkpoints").mkdir()
-    shipped = BUNDLED_WEIGHTS / "isomer_efficientnet_lite0.safetensors"
-    shutil.copy(shipped, folder / "checkpoints")
-    torch.save(load_file(shipped), folder / "checkpoints" / "weights.pth")
+    bundled_weights = BUNDLED_WEIGHTS / "isomer_efficientnet_lite0.safetensors"
+    shutil.copy(bundled_weights, folder / "checkpoints")
+    torch.save(load_file(bundled_weights), folder / "checkpoints" / "weights.pth")
     write_flo(folder / "plain.flo", np.zeros((HEIGHT, WIDTH, 2), np.float32))
     write_video(folder / "clip.mp4", images)
     (folder / "clips").mkdir()
     for name in ("a.mp4", "b.mp4"):
         shutil.copy(folder / "clip.mp4", folder / "clips" / name)
-    for name, several in (("stills/images", images), ("stills/masks", masks), ("backgrounds", images)):
-        for index, image in enumerate(several):
+    for name, sequence in (("stills/images", images), ("stills/masks", masks), ("backgrounds", images)):
+        for index, image in enumerate(sequence):
             write_image(folder / "data" / name / f"{index}.png", image)
-    (folder / "recipe.yaml").write_text(yaml.safe_dump(_RECIPE))
+    (folder / "recipe.yaml").write_text(yaml.safe_dump(_CONFIG))
     for index, mask in enumerate(masks):
         write_image(folder / "masks" / f"{index:05d}.png", mask)
-    kinds = {"coco.json": "coco", "polygons.json": "polygons", "vis.json": "youtube-vis", "masks.zip": "zip"}
-    for target, kind in kinds.items():
-        ended = run(["convert", "masks", "-o", target, "--output", kind], folder)
-        assert ended.code == 0, ended.err
+    format_names = {"coco.json": "coco", "polygons.json": "polygons", "vis.json": "youtube-vis", "masks.zip": "zip"}
+    for target, kind in format_names.items():
+        result = run(["convert", "masks", "-o", target, "--output", kind], folder)
+        assert result.code == 0, result.err

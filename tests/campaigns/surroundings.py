@@ -1,4 +1,4 @@
-"""What surrounds a command: its streams, names, signals, limits and cores, and how much it is given."""
+"""Tries that vary the environment of a command: streams, file names, signals, limits, cores and input length."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from itertools import product
 from pathlib import Path
 
 import numpy as np
-from samples import pictures, write_video
-from trial import Ended, Outcome, Verdict, fault_of, judge, run
-from verbs import NETWORK, VERBS, Verb
+from samples import draw_frames, write_video
+from trial import CommandResult, Outcome, Verdict, find_fault, judge, run
+from verbs import COMMANDS, NETWORK, CommandSpec
 
 _LONG = 10_000
 _KIB = 2**10
 
 
-def _closed(*numbers: int) -> Callable[[], None]:
-    return lambda: [os.close(number) for number in numbers] and None
+def _closed(*descriptors: int) -> Callable[[], None]:
+    return lambda: [os.close(descriptor) for descriptor in descriptors] and None
 
 
 def _full() -> None:
@@ -59,156 +59,168 @@ LIMITS: dict[str, tuple[int, int]] = {
 }
 SIGNALS = ("SIGKILL", "SIGTERM", "SIGHUP", "SIGINT")
 
-STREAM_CASES = list(product(VERBS, STREAMS))
+STREAM_CASES = list(product(COMMANDS, STREAMS))
 NAME_CASES = [  # a training's output is a value of YAML
-    (verb, name) for verb, name in product(VERBS, NAMES) if VERBS[verb].writes and verb != "train"
+    (command_name, name)
+    for command_name, name in product(COMMANDS, NAMES)
+    if COMMANDS[command_name].writes and command_name != "train"
 ]
 SIGNAL_CASES = [
-    (verb, name, is_group)
-    for verb, name, is_group in product(VERBS, SIGNALS, (False, True))
-    if VERBS[verb].writes and verb != "live"  # which gives other frames each time
+    (command_name, name, is_group)
+    for command_name, name, is_group in product(COMMANDS, SIGNALS, (False, True))
+    if COMMANDS[command_name].writes and command_name != "live"  # which gives other frames each time
 ]
-LIMIT_CASES = [(verb, limit) for verb, limit in product(VERBS, (*LIMITS, "full disk")) if VERBS[verb].writes]
+LIMIT_CASES = [
+    (command_name, limit)
+    for command_name, limit in product(COMMANDS, (*LIMITS, "full disk"))
+    if COMMANDS[command_name].writes
+]
 CORE_CASES = [("segment",), ("segment video",), ("predict",), ("batch",), ("prepare jobs",), ("convert json",)]
 LENGTH_CASES = [("masks", "zip"), ("overlay",), ("coco", "youtube-vis", "polygons"), ("gif", "webp"), ("convert",)]
 
 
-def streams(folder: Path, samples: Path, random: np.random.Generator, verb: str, way: str) -> Verdict:
-    """Run a verb with streams that are closed, full, or of few letters; names have some that they lack."""
-    said = VERBS[verb]
-    given = said.supply(samples, folder, "\u7247-" + Path(said.sample).name)
-    out = f"\u7247-out{said.suffix}"
-    ended = run(said.command(given, out), folder, before=STREAMS[way], is_fresh=True, seconds=300)
-    outputs = [folder / out] if said.writes else []
-    if way == "full stdout" and ended.code == 2:  # which is known only once all is done
+def streams(folder: Path, samples: Path, random: np.random.Generator, command_name: str, stream_case: str) -> Verdict:
+    """Run a command with closed, full or ASCII-only streams, on names that are not ASCII."""
+    spec = COMMANDS[command_name]
+    input_name = spec.supply(samples, folder, "\u7247-" + Path(spec.sample).name)
+    out = f"\u7247-out{spec.suffix}"
+    result = run(spec.command(input_name, out), folder, before=STREAMS[stream_case], is_fresh=True, seconds=300)
+    outputs = [folder / out] if spec.writes else []
+    if stream_case == "full stdout" and result.code == 2:  # the error shows only after the outputs are written
         outputs = []
     verdict = judge(
-        ended,
+        result,
         folder,
         outputs,
-        may_partly_fail=said.may_partly_fail or verb == "doctor",
-        is_heard=way not in ("no stderr", "no streams"),
+        may_partly_fail=spec.may_partly_fail or command_name == "doctor",
+        has_stderr=stream_case not in ("no stderr", "no streams"),
     )
-    if verdict.outcome is Outcome.refused and way != "full stdout":
-        return Verdict(Outcome.wrong, verdict.said)
+    if verdict.outcome is Outcome.refused and stream_case != "full stdout":
+        return Verdict(Outcome.wrong, verdict.message)
     return verdict
 
 
-def names(folder: Path, samples: Path, random: np.random.Generator, verb: str, name: str) -> Verdict:
-    """Run a verb on names that are odd; one that is too long may be refused."""
-    said = VERBS[verb]
-    suffix = Path(said.sample).suffix
-    room = 255 if name == "longest" else 252
-    given, out = (
-        os.fsdecode(NAMES[name][: room - len(end)] if len(NAMES[name]) > 99 else NAMES[name]) + end
-        for end in (suffix, f"-{said.suffix}")
+def names(folder: Path, samples: Path, random: np.random.Generator, command_name: str, name: str) -> Verdict:
+    """Run a command on names that are odd; one that is too long may be refused."""
+    spec = COMMANDS[command_name]
+    suffix = Path(spec.sample).suffix
+    max_bytes = 255 if name == "longest" else 252
+    input_name, out = (
+        os.fsdecode(NAMES[name][: max_bytes - len(end)] if len(NAMES[name]) > 99 else NAMES[name]) + end
+        for end in (suffix, f"-{spec.suffix}")
     )
-    said.supply(samples, folder, given)
-    command = said.command(given, out)
-    ended = run(command, folder, is_fresh=True, seconds=300)
-    verdict = judge(ended, folder, [folder / out], may_partly_fail=said.may_partly_fail)
-    if verdict.outcome is Outcome.refused and "too long" not in verdict.said:
-        return Verdict(Outcome.wrong, verdict.said)
+    spec.supply(samples, folder, input_name)
+    command = spec.command(input_name, out)
+    result = run(command, folder, is_fresh=True, seconds=300)
+    verdict = judge(result, folder, [folder / out], may_partly_fail=spec.may_partly_fail)
+    if verdict.outcome is Outcome.refused and "too long" not in verdict.message:
+        return Verdict(Outcome.wrong, verdict.message)
     return verdict
 
 
-def signals(folder: Path, samples: Path, random: np.random.Generator, verb: str, name: str, is_group: bool) -> Verdict:
-    """End a verb midway, run it again, and compare what it wrote with what it writes undisturbed."""
-    said, number = VERBS[verb], getattr(signal, name)
+def signals(
+    folder: Path, samples: Path, random: np.random.Generator, command_name: str, name: str, is_group: bool
+) -> Verdict:
+    """Interrupt a command, run it again, and compare its outputs with those of an undisturbed run."""
+    spec, signal_number = COMMANDS[command_name], getattr(signal, name)
     undisturbed, midway = folder / "whole", folder / "ended"
-    for where in (undisturbed, midway):
-        where.mkdir()
-        given = said.supply(samples, where)
-    out = f"out{said.suffix}"
-    command = said.command(given, out)
+    for run_folder in (undisturbed, midway):
+        run_folder.mkdir()
+        input_name = spec.supply(samples, run_folder)
+    out = f"out{spec.suffix}"
+    command = spec.command(input_name, out)
     start = os.times().elapsed
-    whole = run(command, undisturbed, is_fresh=True, seconds=300)
-    took = os.times().elapsed - start
-    if whole.code != 0:
-        return fault_of(whole, undisturbed) or Verdict(Outcome.wrong, whole.err)
-    kill = (number, float(random.uniform(0.2, 1)) * took)
-    ended = run(command, midway, is_fresh=True, seconds=300, kill=kill, is_group=is_group)
-    fault = _fault_of_end(ended, midway, number)
+    undisturbed_result = run(command, undisturbed, is_fresh=True, seconds=300)
+    duration = os.times().elapsed - start
+    if undisturbed_result.code != 0:
+        return find_fault(undisturbed_result, undisturbed) or Verdict(Outcome.wrong, undisturbed_result.err)
+    kill = (signal_number, float(random.uniform(0.2, 1)) * duration)
+    result = run(command, midway, is_fresh=True, seconds=300, kill=kill, is_group=is_group)
+    fault = _find_fault_after_signal(result, midway, signal_number)
     if fault is not None:
         return fault
-    can_resume = verb != "train" or (midway / out / "last.pt").exists()
-    again = run([*command, *(said.resume if can_resume else ())], midway, is_fresh=True, seconds=300)
-    verdict = judge(again, midway, [midway / out])
+    can_resume = command_name != "train" or (midway / out / "last.pt").exists()
+    resumed_result = run([*command, *(spec.resume if can_resume else ())], midway, is_fresh=True, seconds=300)
+    verdict = judge(resumed_result, midway, [midway / out])
     if verdict.outcome is not Outcome.right:
-        done = ended.code == 0 and verdict.outcome is Outcome.refused  # a training that is over is not done again
-        return Verdict(Outcome.right) if done else verdict
+        # a training that is over is not done again
+        was_finished = result.code == 0 and verdict.outcome is Outcome.refused
+        return Verdict(Outcome.right) if was_finished else verdict
     differing = [name for name, data in _content(undisturbed / out) if data != dict(_content(midway / out)).get(name)]
     return Verdict(Outcome.wrong, f"{differing} differ") if differing else Verdict(Outcome.right)
 
 
-def limits(folder: Path, samples: Path, random: np.random.Generator, verb: str, limit: str) -> Verdict:
-    """Run a verb with little room, and few files."""
-    said = VERBS[verb]
-    given = said.supply(samples, folder)
-    out = f"place/out{said.suffix}"
+def limits(folder: Path, samples: Path, random: np.random.Generator, command_name: str, limit: str) -> Verdict:
+    """Run a command with a limit on file size, open files, memory or disk space."""
+    spec = COMMANDS[command_name]
+    input_name = spec.supply(samples, folder)
+    out = f"place/out{spec.suffix}"
     (folder / "place").mkdir()
     if limit != "full disk":
-        what, most = LIMITS[limit]
-        ended = run(
-            said.command(given, out), folder, before=lambda: resource.setrlimit(what, (most, most)), is_fresh=True
+        limit_kind, maximum = LIMITS[limit]
+        result = run(
+            spec.command(input_name, out),
+            folder,
+            before=lambda: resource.setrlimit(limit_kind, (maximum, maximum)),
+            is_fresh=True,
         )
-        return _judged(said, ended, folder, out)
+        return _judge_limited(spec, result, folder, out)
     mount = ["mount", "-t", "tmpfs", "-o", "size=8k", "tmpfs", str(folder / "place")]
     if subprocess.run(mount, capture_output=True).returncode != 0:
         return Verdict(Outcome.refused, "this user may not mount a small disk")
     try:
-        ended = run(said.command(given, out), folder, is_fresh=True)
-        return _judged(said, ended, folder, out)
+        result = run(spec.command(input_name, out), folder, is_fresh=True)
+        return _judge_limited(spec, result, folder, out)
     finally:
         subprocess.run(["umount", str(folder / "place")], check=True)
 
 
-def _judged(verb: Verb, ended: Ended, folder: Path, out: str) -> Verdict:
-    outputs = [] if verb.keeps and ended.code == 2 else [folder / out]
-    return judge(ended, folder, outputs, may_partly_fail=verb.may_partly_fail)
+def _judge_limited(spec: CommandSpec, result: CommandResult, folder: Path, out: str) -> Verdict:
+    outputs = [] if spec.keeps_finished and result.code == 2 else [folder / out]
+    return judge(result, folder, outputs, may_partly_fail=spec.may_partly_fail)
 
 
-def core(folder: Path, samples: Path, random: np.random.Generator, verb: str) -> Verdict:
-    """Run a verb on one core, and compare with what it writes on all."""
-    said = VERBS[verb]
-    given = said.supply(samples, folder)
-    outs = [f"{where}{said.suffix}" for where in ("all", "one")]
-    first = min(os.sched_getaffinity(0))
-    for out, before in zip(outs, (lambda: None, lambda: os.sched_setaffinity(0, {first})), strict=True):
-        ended = run(said.command(given, out), folder, before=before, is_fresh=True, seconds=300)
-        verdict = judge(ended, folder, [folder / out])
+def core(folder: Path, samples: Path, random: np.random.Generator, command_name: str) -> Verdict:
+    """Run a command on one core, and compare with what it writes on all."""
+    spec = COMMANDS[command_name]
+    input_name = spec.supply(samples, folder)
+    outs = [f"{stem}{spec.suffix}" for stem in ("all", "one")]
+    first_core = min(os.sched_getaffinity(0))
+    for out, before in zip(outs, (lambda: None, lambda: os.sched_setaffinity(0, {first_core})), strict=True):
+        result = run(spec.command(input_name, out), folder, before=before, is_fresh=True, seconds=300)
+        verdict = judge(result, folder, [folder / out])
         if verdict.outcome is not Outcome.right:
             return verdict
-    same = _content(folder / outs[0]) == _content(folder / outs[1])
-    return Verdict(Outcome.right if same else Outcome.wrong, "other results on one core")
+    is_same = _content(folder / outs[0]) == _content(folder / outs[1])
+    return Verdict(Outcome.right if is_same else Outcome.wrong, "other results on one core")
 
 
-def length(folder: Path, samples: Path, random: np.random.Generator, *kinds: str) -> Verdict:
+def length(folder: Path, samples: Path, random: np.random.Generator, *format_names: str) -> Verdict:
     """Segment, or convert, a video of ten thousand frames."""
-    write_video(folder / "long.mp4", [image for image, _ in pictures(20)] * (_LONG // 20))
-    if kinds == ("convert",):
+    write_video(folder / "long.mp4", [image for image, _ in draw_frames(20)] * (_LONG // 20))
+    if format_names == ("convert",):
         command = ["convert", "long.mp4", "-o", "out"]
     else:
-        command = ["segment", "long.mp4", "-o", "out/", "--output", *kinds, *NETWORK]
+        command = ["segment", "long.mp4", "-o", "out/", "--output", *format_names, *NETWORK]
         (folder / "out").mkdir()
-    ended = run(command, folder, is_fresh=True, seconds=1800)
-    return judge(ended, folder, [folder / "out"])
+    result = run(command, folder, is_fresh=True, seconds=1800)
+    return judge(result, folder, [folder / "out"])
 
 
-def _fault_of_end(ended: Ended, folder: Path, number: int) -> Verdict | None:
-    if number == signal.SIGKILL:  # nobody can tidy up; what is left goes at the next run
-        return Verdict(Outcome.leftovers, f"processes {ended.orphans}") if ended.orphans else None
-    if ended.code not in (0, 128 + number, -number):
-        return Verdict(Outcome.traceback, f"exit code {ended.code}: {ended.err[-2000:]}")
-    return fault_of(ended, folder)
+def _find_fault_after_signal(result: CommandResult, folder: Path, signal_number: int) -> Verdict | None:
+    if signal_number == signal.SIGKILL:  # no cleanup is possible; the next run removes the files
+        return Verdict(Outcome.leftovers, f"processes {result.orphans}") if result.orphans else None
+    if result.code not in (0, 128 + signal_number, -signal_number):
+        return Verdict(Outcome.traceback, f"exit code {result.code}: {result.err[-2000:]}")
+    return find_fault(result, folder)
 
 
 def _content(path: Path) -> list[tuple[str, bytes]]:
-    """Return the files below a path, or of it, that are the same at every run."""
+    """Return name and bytes of the files at a path, without those that differ from run to run."""
     files = sorted(path.rglob("*")) if path.is_dir() else [path]
-    noted = ("manifest.json", "log.jsonl", "last.pt")  # with times
+    timestamped_files = ("manifest.json", "log.jsonl", "last.pt")  # they contain times
     return [
         (str(file.relative_to(path)), file.read_bytes())
         for file in files
-        if file.is_file() and file.name not in noted and not file.name.startswith("events.")
+        if file.is_file() and file.name not in timestamped_files and not file.name.startswith("events.")
     ]

@@ -18,10 +18,10 @@ KINDS = ["media", "images", "documents", "manifests", "recipes", "checkpoints", 
 
 def test_every_try_ends_in_the_right_result_or_one_line(tmp_path: Path) -> None:
     command = [sys.executable, Path(__file__).with_name("run.py"), "--share", "0.015", *KINDS]
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=1200, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
-    tried = {
-        cells[0]: int(cells[1]) for line in done.stdout.splitlines()[2:] if (cells := line.strip("| ").split(" | "))
+    process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=1200, check=False)
+    assert process.returncode == 0, process.stdout + process.stderr
+    tries_by_kind = {
+        cells[0]: int(cells[1]) for line in process.stdout.splitlines()[2:] if (cells := line.strip("| ").split(" | "))
     }
-    assert tried.keys() == set(KINDS)
-    assert min(tried.values()) > 0
+    assert tries_by_kind.keys() == set(KINDS)
+    assert min(tries_by_kind.values()) > 0

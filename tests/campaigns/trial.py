@@ -1,4 +1,4 @@
-"""One try: a command in a process and a folder of its own, and what became of it."""
+"""One try: run a command in its own process and folder, and judge how it ended."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ from isomer.errors import InputError
 
 Command = Sequence[str | bytes] | Callable[[], object]
 
-MOST_MEMORY = 1.5 * 2**30
-_CEILING = 10 * 2**30  # of addresses, so that nothing harms the machine; libraries reserve many more than they use
-_BEAT = 0.005
-_BESIDE = re.compile(  # progress is told where a try takes long
+MAX_MEMORY = 1.5 * 2**30
+_MAX_ADDRESS_SPACE = 10 * 2**30  # bytes; protects the machine, and libraries reserve far more than they use
+_POLL_SECONDS = 0.005
+_OTHER_LINES = re.compile(  # lines allowed before the error; slow tries print progress
     r"isomer: (warning: |the network runs in |\d+ of \d+ \w+, )"
     "|libpng |Corrupt JPEG data|Premature end of JPEG|Invalid SOS|Unsupported marker"
 )
 
 
 class Outcome(Enum):
-    """What may become of a try; all but the first two are faults."""
+    """Outcome of a try; all but the first two are faults."""
 
     right = "right"
     refused = "refused"
@@ -44,21 +44,21 @@ class Outcome(Enum):
 
 @dataclass(frozen=True)
 class Verdict:
-    """On a try, and what tells it."""
+    """The outcome of a try, with a message that explains it."""
 
     outcome: Outcome
-    said: str = ""
+    message: str = ""
 
 
 @dataclass(frozen=True)
-class Ended:
+class CommandResult:
     """How a command ended.
 
     Attributes:
         code: its exit code, or minus the signal that ended it.
         is_hung: whether it had to be killed because its time was over.
         out, err: what it wrote, as far as its streams were open.
-        memory: the most it held at once, in bytes.
+        memory: its peak memory in bytes.
         orphans: processes that it left behind.
     """
 
@@ -79,13 +79,13 @@ def run(
     kill: tuple[signal.Signals, float] | None = None,
     is_group: bool = False,
     is_fresh: bool = False,
-) -> Ended:
+) -> CommandResult:
     """Run a command of `isomer` in a folder, as a session of its own.
 
     Args:
-        command: its words; or what the command would call, which is not `is_fresh` then.
+        command: its arguments, or a function to call instead, for which `is_fresh` has no effect.
         folder: where it runs; its temporary files go to `tmp` there.
-        seconds: after which it hangs.
+        seconds: time after which the command counts as hung.
         before: is called in the process, as the last thing before the command.
         kill: a signal, and the seconds after which it is sent.
         is_group: send the signal to the whole process group, as a terminal does.
@@ -100,8 +100,8 @@ def run(
     start = time.monotonic()
     is_hung = False
     while True:
-        found, status, usage = os.wait4(pid, os.WNOHANG)
-        if found:
+        finished_pid, status, usage = os.wait4(pid, os.WNOHANG)
+        if finished_pid:
             break
         elapsed = time.monotonic() - start
         if kill is not None and elapsed >= kill[1]:
@@ -110,7 +110,7 @@ def run(
         if elapsed > seconds:
             is_hung = True
             os.killpg(pid, signal.SIGKILL)
-        time.sleep(_BEAT)
+        time.sleep(_POLL_SECONDS)
     orphans = orphans_of(pid)
     for orphan in orphans:
         with contextlib.suppress(ProcessLookupError):
@@ -118,48 +118,54 @@ def run(
     out, err = (stream.read_bytes().decode(errors="backslashreplace") for stream in streams)
     for stream in streams:
         stream.unlink()
-    return Ended(os.waitstatus_to_exitcode(status), is_hung, out, err, 1024 * usage.ru_maxrss, orphans)
+    return CommandResult(os.waitstatus_to_exitcode(status), is_hung, out, err, 1024 * usage.ru_maxrss, orphans)
 
 
 def judge(
-    ended: Ended, folder: Path, outputs: Sequence[Path] = (), *, may_partly_fail: bool = False, is_heard: bool = True
+    result: CommandResult,
+    folder: Path,
+    outputs: Sequence[Path] = (),
+    *,
+    may_partly_fail: bool = False,
+    has_stderr: bool = True,
 ) -> Verdict:
     """Judge how a command ended by itself.
 
     Args:
-        ended: how.
+        result: how the command ended.
         folder: where it ran.
-        outputs: what must be there if it did its work, and must not if it refused.
-        may_partly_fail: whether the exit code 1 says that some of many inputs were no good.
-        is_heard: whether its standard error was open, so that it could say why it refused.
+        outputs: paths that must exist if it succeeded, and must not if it refused.
+        may_partly_fail: whether exit code 1 is allowed, which means that some inputs failed.
+        has_stderr: whether its standard error was open, so that it could print why it refused.
     """
-    fault = fault_of(ended, folder)
+    fault = find_fault(result, folder)
     if fault is not None:
         return fault
     missing = [path.name for path in outputs if not os.path.lexists(path)]
-    if ended.code == 0 or (ended.code == 1 and may_partly_fail):
-        return Verdict(Outcome.wrong, f"{missing} missing") if missing and ended.code == 0 else Verdict(Outcome.right)
-    if ended.code != 2 or (is_heard and not _is_one_line(ended.err)):
-        return Verdict(Outcome.traceback, f"exit code {ended.code}: {ended.err[-2000:]!r}")
+    if result.code == 0 or (result.code == 1 and may_partly_fail):
+        return Verdict(Outcome.wrong, f"{missing} missing") if missing and result.code == 0 else Verdict(Outcome.right)
+    if result.code != 2 or (has_stderr and not _is_one_line(result.err)):
+        return Verdict(Outcome.traceback, f"exit code {result.code}: {result.err[-2000:]!r}")
     if outputs and len(missing) < len(outputs):
         return Verdict(Outcome.leftovers, f"refused, but not all of {[path.name for path in outputs]} are away")
-    return Verdict(Outcome.refused, ended.err)
+    return Verdict(Outcome.refused, result.err)
 
 
-def fault_of(ended: Ended, folder: Path) -> Verdict | None:
-    """Return what no command may do, however it ends: hang, crash, show its insides, leave things."""
-    if ended.is_hung:
-        return Verdict(Outcome.hang, ended.err[-500:])
-    if "Traceback (most recent" in ended.err:
-        return Verdict(Outcome.traceback, ended.err[-2000:])
-    if ended.code in (-signal.SIGSEGV, -signal.SIGABRT, -signal.SIGBUS, -signal.SIGFPE, -signal.SIGILL):
-        return Verdict(Outcome.crash, f"{signal.Signals(-ended.code).name}: {ended.err[-500:]}")
-    if ended.memory > MOST_MEMORY:
-        return Verdict(Outcome.memory, f"{ended.memory / 2**30:.1f} GB: {ended.err[-500:]}")
-    left = leftovers(folder)
-    if ended.orphans or left:
+def find_fault(result: CommandResult, folder: Path) -> Verdict | None:
+    """Return the verdict on a hang, traceback, crash, too much memory or leftovers; None if there is no fault."""
+    if result.is_hung:
+        return Verdict(Outcome.hang, result.err[-500:])
+    if "Traceback (most recent" in result.err:
+        return Verdict(Outcome.traceback, result.err[-2000:])
+    if result.code in (-signal.SIGSEGV, -signal.SIGABRT, -signal.SIGBUS, -signal.SIGFPE, -signal.SIGILL):
+        return Verdict(Outcome.crash, f"{signal.Signals(-result.code).name}: {result.err[-500:]}")
+    if result.memory > MAX_MEMORY:
+        return Verdict(Outcome.memory, f"{result.memory / 2**30:.1f} GB: {result.err[-500:]}")
+    leftover_files = leftovers(folder)
+    if result.orphans or leftover_files:
         return Verdict(
-            Outcome.leftovers, f"processes {ended.orphans}, files {left[:5]}: {ended.code} {ended.err[-300:]}"
+            Outcome.leftovers,
+            f"processes {result.orphans}, files {leftover_files[:5]}: {result.code} {result.err[-300:]}",
         )
     return None
 
@@ -184,11 +190,11 @@ def _become(
         os.setsid()
         os.chdir(folder)
         os.environ["TMPDIR"] = str(folder / "tmp")
-        for number, stream in enumerate(streams, start=1):
-            os.dup2(os.open(stream, os.O_WRONLY | os.O_CREAT | os.O_TRUNC), number)
+        for descriptor, stream in enumerate(streams, start=1):
+            os.dup2(os.open(stream, os.O_WRONLY | os.O_CREAT | os.O_TRUNC), descriptor)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-        resource.setrlimit(resource.RLIMIT_AS, (_CEILING, _CEILING))
+        resource.setrlimit(resource.RLIMIT_AS, (_MAX_ADDRESS_SPACE, _MAX_ADDRESS_SPACE))
         before()
         if is_fresh and not callable(command):
             os.execve(sys.executable, [sys.executable, "-m", "isomer.cli.main", *command], os.environ)
@@ -213,24 +219,24 @@ def _become(
 
 def processes_of(session: int) -> tuple[int, ...]:
     """Return the processes of a session that run."""
-    found = []
+    pids = []
     for entry in Path("/proc").glob("[0-9]*/stat"):
         with contextlib.suppress(OSError):
-            state, _, _, of = entry.read_text().rpartition(")")[2].split()[:4]
-            if int(of) == session and state not in "ZX":
-                found.append(int(entry.parent.name))
-    return tuple(found)
+            state, _, _, session_id = entry.read_text().rpartition(")")[2].split()[:4]
+            if int(session_id) == session and state not in "ZX":
+                pids.append(int(entry.parent.name))
+    return tuple(pids)
 
 
 def orphans_of(session: int, seconds: float = 5) -> tuple[int, ...]:
     """Return the processes of a session that still run after a while."""
     deadline = time.monotonic() + seconds
-    while (found := processes_of(session)) and time.monotonic() < deadline:
+    while (pids := processes_of(session)) and time.monotonic() < deadline:
         time.sleep(0.1)
-    return found
+    return pids
 
 
-def _is_one_line(said: str) -> bool:
-    """Whether it is one line, but for warnings, what runs the network, progress, and what decoders of images print."""
-    *others, last = said.splitlines() or [""]
-    return last.startswith("isomer: ") and all(map(_BESIDE.match, others))
+def _is_one_line(stderr: str) -> bool:
+    """Return whether stderr is one error line, apart from warnings, backend, progress and decoder messages."""
+    *other_lines, last_line = stderr.splitlines() or [""]
+    return last_line.startswith("isomer: ") and all(map(_OTHER_LINES.match, other_lines))
