@@ -1,4 +1,4 @@
-"""Projects: what was found is kept, chosen from and corrected, without finding it again."""
+"""Project files: stored results are selected from and corrected without segmenting the video again."""
 
 from __future__ import annotations
 
@@ -65,45 +65,47 @@ def truth() -> list[NDArray[np.uint8]]:
     return [truth for _, truth in render_boxes(BOXES, COUNT)]
 
 
-def test_a_project_gives_what_the_video_gives(project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    found = masks(project, keep=["2"])
+def test_a_project_gives_the_same_masks_as_its_video(
+    project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    actual_masks = masks(project, keep=["2"])
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
     segment_video(tmp_path / "clip", tmp_path / "anew", formats=["masks"], keep=["2"])
-    for index, mask in enumerate(found):
+    for index, mask in enumerate(actual_masks):
         np.testing.assert_array_equal(mask, read_gray(tmp_path / f"anew/{index:05d}.png") > 0)
 
 
 def test_a_project_lists_its_objects(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["objects", str(project), "--json"]) == 0
-    listed = json.loads(capsys.readouterr().out)["objects"]
-    assert listed == json.loads(project.read_text())["objects"]
-    assert [one["number"] for one in listed] == [1, 2, 3]
+    objects = json.loads(capsys.readouterr().out)["objects"]
+    assert objects == json.loads(project.read_text())["objects"]
+    assert [obj["number"] for obj in objects] == [1, 2, 3]
     assert main(["objects", str(project)]) == 0
     assert len(capsys.readouterr().out.splitlines()) == 4
 
 
-def test_an_object_that_a_person_has_added_is_listed(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    for words, said in ((["--object", "4"], "object 4 is new"), (["--object", "4"], "2 corrections\n")):
-        assert main(["correct", str(project), "--add", "0.9,0.1@1s", *words]) == 0
-        assert said in capsys.readouterr().out
-    listed = find_objects(project, VideoOptions())
-    assert [one.id for one in listed] == [1, 2, 3, 4]
-    added = listed[3]
-    assert (added.best_frame, added.spans[0][0] <= 24 <= added.spans[0][1]) == (24, True)
-    assert added.frames > 1
-    assert added.area > 0
+def test_an_object_added_by_a_correction_is_listed(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    for arguments, message in ((["--object", "4"], "object 4 is new"), (["--object", "4"], "2 corrections\n")):
+        assert main(["correct", str(project), "--add", "0.9,0.1@1s", *arguments]) == 0
+        assert message in capsys.readouterr().out
+    objects = find_objects(project, VideoOptions())
+    assert [obj.id for obj in objects] == [1, 2, 3, 4]
+    added_object = objects[3]
+    assert (added_object.best_frame, added_object.spans[0][0] <= 24 <= added_object.spans[0][1]) == (24, True)
+    assert added_object.frames > 1
+    assert added_object.area > 0
 
 
 def test_a_removed_object_is_gone_from_its_shot(project: Path, truth: list[NDArray[np.uint8]]) -> None:
-    add_corrections(project, [Correction(0, remove=(middle(truth[0], 2),))])
+    add_corrections(project, [Correction(0, remove=(object_center(truth[0], 2),))])
     assert 2 not in [obj.id for obj in find_objects(project, VideoOptions())]
-    found = masks(project)
+    actual_masks = masks(project)
     for index in (0, 20, 39):
-        assert found[index][truth[index] == 2].mean() < 0.1
-        assert found[index][truth[index] == 1].mean() > 0.9
+        assert actual_masks[index][truth[index] == 2].mean() < 0.1
+        assert actual_masks[index][truth[index] == 1].mean() > 0.9
 
 
-def test_the_next_number_is_that_of_a_new_object_and_no_other_is(project: Path) -> None:
+def test_a_new_object_must_have_the_next_free_id(project: Path) -> None:
     with pytest.raises(InputError, match=r"^object=5: no such object; use 1 to 3, or 4 to add one"):
         add_corrections(project, [Correction(3, add=((0.5, 0.5),), object_id=5)])
     add_corrections(
@@ -112,73 +114,75 @@ def test_the_next_number_is_that_of_a_new_object_and_no_other_is(project: Path) 
 
 
 def test_a_video_of_another_length_is_refused(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    said = json.loads(project.read_text())
-    for moments, has in ((said["moments"][:-1], 39), ([*said["moments"], [40, 1.7]], 41)):
-        project.write_text(json.dumps(said | {"moments": moments}))
+    document = json.loads(project.read_text())
+    for frame_times, frame_count in ((document["moments"][:-1], 39), ([*document["moments"], [40, 1.7]], 41)):
+        project.write_text(json.dumps(document | {"moments": frame_times}))
         assert main(["segment", str(project), "-o", str(project.with_name("out.mp4")), "-q"]) == 2
         error = capsys.readouterr().err
-        assert f"has {has}; restore" in error or "lacks maps/00040.png" in error
+        assert f"has {frame_count}; restore" in error or "lacks maps/00040.png" in error
         assert error.count("\n") == 1
 
 
 @pytest.mark.parametrize(
-    ("kind", "name"),
+    ("format_name", "name"),
     [("palette", "given"), ("coco", "given.json"), ("youtube-vis", "given.json"), ("cvat", "given.xml")],
 )
-def test_a_project_of_masks_from_elsewhere(kind: str, name: str, project: Path, truth: list[NDArray[np.uint8]]) -> None:
-    """Their numbers stay."""
-    given = project.with_name(name)
+def test_a_project_of_imported_masks_keeps_their_object_ids(
+    format_name: str, name: str, project: Path, truth: list[NDArray[np.uint8]]
+) -> None:
+    """The object IDs stay the same in every format that has them."""
+    masks_path = project.with_name(name)
     renumbered = [np.choose(labels, [0, 7, 2, 40]).astype(np.uint8) for labels in truth]
-    with open_outputs([(OUTPUT_FORMATS[kind], given)], open_frames(project.with_name("clip")), RenderOptions()) as (
-        writer,
-    ):
-        for (result, _), labels in zip(render_boxes(BOXES, COUNT), renumbered, strict=True):
-            writer.write(replace(result, labels=labels))
+    with open_outputs(
+        [(OUTPUT_FORMATS[format_name], masks_path)], open_frames(project.with_name("clip")), RenderOptions()
+    ) as (writer,):
+        for (frame, _), labels in zip(render_boxes(BOXES, COUNT), renumbered, strict=True):
+            writer.write(replace(frame, labels=labels))
     path = project.with_name("back.isomer.json")
-    assert main(["convert", str(given), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
-    listed = {one.id: one for one in find_objects(path, VideoOptions())}
-    assert set(listed) == {2, 7, 40}
-    assert (listed[40].frames, listed[40].spans) == (30, ((10, 39),))
+    assert main(["convert", str(masks_path), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
+    objects = {obj.id: obj for obj in find_objects(path, VideoOptions())}
+    assert set(objects) == {2, 7, 40}
+    assert (objects[40].frames, objects[40].spans) == (30, ((10, 39),))
     out = project.with_name("rendered")
     segment_video(path, out, formats=["masks"], edges="map", keep=["7"])
     for index in (0, 20):
-        found = read_gray(out / f"{index:05d}.png") > 0
-        assert (found & (truth[index] == 1)).sum() / (found | (truth[index] == 1)).sum() > 0.95
+        mask = read_gray(out / f"{index:05d}.png") > 0
+        assert (mask & (truth[index] == 1)).sum() / (mask | (truth[index] == 1)).sum() > 0.95
 
 
-def test_masks_that_tell_nothing_apart_become_a_project_with_objects(project: Path) -> None:
-    given = project.with_name("given")
-    given.mkdir()
-    for result, _ in render_boxes(BOXES, COUNT):
-        write_image(given / f"{result.name}.png", result.mask(0.5).astype(np.uint8) * 255)
+def test_binary_masks_become_a_project_with_tracked_objects(project: Path) -> None:
+    masks_path = project.with_name("given")
+    masks_path.mkdir()
+    for frame, _ in render_boxes(BOXES, COUNT):
+        write_image(masks_path / f"{frame.name}.png", frame.mask(0.5).astype(np.uint8) * 255)
     path = project.with_name("back.isomer.json")
-    assert main(["convert", str(given), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
-    assert [one.frames for one in find_objects(path, VideoOptions())] == [40, 40, 30]
+    assert main(["convert", str(masks_path), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
+    assert [obj.frames for obj in find_objects(path, VideoOptions())] == [40, 40, 30]
 
 
-def test_a_project_is_made_of_a_video_too(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_converting_masks_to_a_project_needs_the_video(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["convert", str(project.with_name("clip")), "-o", str(project.with_name("back.isomer.json"))]) == 2
     assert "needs --video" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("option", [{"size": 512}, {"quality": "best"}, {"flow": "raft"}, {"stride": 2}])
-def test_what_was_found_is_not_asked_for_otherwise(project: Path, option: dict[str, Any]) -> None:
-    for ask in (lambda: masks(project, **option), lambda: find_objects(project, VideoOptions(**option))):
+def test_segmentation_options_cannot_change_in_a_project(project: Path, option: dict[str, Any]) -> None:
+    for call in (lambda: masks(project, **option), lambda: find_objects(project, VideoOptions(**option))):
         with pytest.raises(InputError, match=f"^{next(iter(option))}=.*: cannot change in a project file"):
-            ask()
+            call()
     with pytest.raises(InputError, match=r"^threshold=0\.3: cannot change"):
         find_objects(project, VideoOptions(threshold=0.3))
     with pytest.raises(InputError, match="a project already"):
         find_objects(project, VideoOptions(), project.with_name("other.isomer.json"))
 
 
-def test_as_it_was_found_and_on_what_machine_may_be_said(project: Path) -> None:
-    said = json.loads(project.read_text())
-    project.write_text(json.dumps(said | {"threshold": 0.4}))
+def test_the_stored_threshold_and_any_device_or_backend_are_accepted(project: Path) -> None:
+    document = json.loads(project.read_text())
+    project.write_text(json.dumps(document | {"threshold": 0.4}))
     assert find_objects(project, VideoOptions(threshold=0.4, device="cpu", backend="torch"))
 
 
-def test_that_no_object_is_left_is_said(project: Path, recwarn: pytest.WarningsRecorder) -> None:
+def test_dropping_all_objects_causes_a_warning(project: Path, recwarn: pytest.WarningsRecorder) -> None:
     assert not any(mask.any() for mask in masks(project, drop=["all"]))
     assert [str(warning.message) for warning in recwarn] == ["keep and drop leave no object"]
 
@@ -197,59 +201,59 @@ def test_the_sheet_shows_each_object(project: Path) -> None:
         assert np.bincount(strongest, minlength=3).argmax() == channel
 
 
-def test_what_is_kept_in_a_project_counts_unless_another_is_given(
-    project: Path, truth: list[NDArray[np.uint8]]
-) -> None:
-    said = json.loads(project.read_text())
-    project.write_text(json.dumps(said | {"keep": ["1"]}))
+def test_the_stored_selection_applies_unless_another_is_given(project: Path, truth: list[NDArray[np.uint8]]) -> None:
+    document = json.loads(project.read_text())
+    project.write_text(json.dumps(document | {"keep": ["1"]}))
     assert not masks(project)[20][truth[20] == 2].any()
     assert masks(project, keep=["2"])[20][truth[20] == 2].mean() > 0.9
 
 
-def test_masks_and_numbers_have_the_projects_threshold_unless_another_is_given(project: Path, tmp_path: Path) -> None:
+def test_masks_and_labels_use_the_stored_threshold_unless_another_is_given(project: Path, tmp_path: Path) -> None:
     with zipfile.ZipFile(default_project_path(project)) as archive:
-        levels = decode_gray(archive.read("maps/00020.png"), "map")
-    said = json.loads(project.read_text())
+        probability = decode_gray(archive.read("maps/00020.png"), "map")
+    document = json.loads(project.read_text())
 
-    def shares(own: float, **options: float) -> list[float]:
-        project.write_text(json.dumps(said | {"threshold": own}))
+    def mask_fractions(project_threshold: float, **options: float) -> list[float]:
+        project.write_text(json.dumps(document | {"threshold": project_threshold}))
         segment_video(project, tmp_path / "out", formats=["masks", "palette"], objects=True, edges="map", **options)
-        pictures = tmp_path / "out/clip_masks/00020.png", tmp_path / "out/clip_palette/00020.png"
-        return [float((read(path) > 0).mean()) for read, path in zip((read_gray, read_palette), pictures, strict=True)]
+        paths = tmp_path / "out/clip_masks/00020.png", tmp_path / "out/clip_palette/00020.png"
+        return [float((read(path) > 0).mean()) for read, path in zip((read_gray, read_palette), paths, strict=True)]
 
-    loose, strict = ((levels >= threshold * 255).mean() for threshold in (0.1, 0.9))
+    loose, strict = ((probability >= threshold * 255).mean() for threshold in (0.1, 0.9))
     assert loose > strict
     tolerance = (loose - strict) / 3
-    assert shares(0.1) == pytest.approx([loose] * 2, abs=tolerance)
-    assert shares(0.9) == pytest.approx([strict] * 2, abs=tolerance)
-    assert shares(0.1, threshold=0.9) == pytest.approx([strict] * 2, abs=tolerance)
+    assert mask_fractions(0.1) == pytest.approx([loose] * 2, abs=tolerance)
+    assert mask_fractions(0.9) == pytest.approx([strict] * 2, abs=tolerance)
+    assert mask_fractions(0.1, threshold=0.9) == pytest.approx([strict] * 2, abs=tolerance)
 
 
-def middle(truth: NDArray[np.uint8], number: int) -> tuple[float, float]:
-    y, x = (float(np.mean(places)) for places in np.nonzero(truth == number))
+def object_center(truth: NDArray[np.uint8], object_id: int) -> tuple[float, float]:
+    y, x = (float(np.mean(coordinates)) for coordinates in np.nonzero(truth == object_id))
     return x / WIDTH, y / HEIGHT
 
 
 def test_corrections_of_earlier_versions_fade_as_they_did(project: Path, truth: list[NDArray[np.uint8]]) -> None:
-    add_corrections(project, [Correction(0, remove=(middle(truth[0], 2),))])
+    add_corrections(project, [Correction(0, remove=(object_center(truth[0], 2),))])
     content = json.loads(project.read_text())
-    del content["corrections"][0]["holds"]  # which they did not write
+    del content["corrections"][0]["holds"]  # earlier versions did not write this key
     project.write_text(json.dumps(content))
-    found = masks(project)
-    assert found[0][truth[0] == 2].mean() < 0.1
-    assert found[3][truth[3] == 2].mean() < 0.2
-    assert found[39][truth[39] == 2].mean() > 0.9
+    actual_masks = masks(project)
+    assert actual_masks[0][truth[0] == 2].mean() < 0.1
+    assert actual_masks[3][truth[3] == 2].mean() < 0.2
+    assert actual_masks[39][truth[39] == 2].mean() > 0.9
     for index in (0, 3, 39):
-        assert found[index][truth[index] == 1].mean() > 0.9
+        assert actual_masks[index][truth[index] == 1].mean() > 0.9
 
 
-def test_a_painted_mask_is_what_the_object_is(project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]]) -> None:
+def test_a_painted_mask_replaces_the_mask_of_the_object(
+    project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]]
+) -> None:
     painted = np.zeros((HEIGHT, WIDTH), np.uint8)
     painted[20:60, 200:260] = 255
     write_image(tmp_path / "painted.png", np.dstack([painted, painted // 4, painted // 8]))  # in red
     assert main(["correct", str(project), "--mask", f"{tmp_path / 'painted.png'}@10", "--object", "3", "-q"]) == 0
-    found = masks(project, keep=["3"])[10]
-    assert ((found > 0) & (painted > 0)).sum() / ((found > 0) | (painted > 0)).sum() > 0.9
+    mask = masks(project, keep=["3"])[10]
+    assert ((mask > 0) & (painted > 0)).sum() / ((mask > 0) | (painted > 0)).sum() > 0.9
 
 
 def test_an_empty_mask_means_that_no_object_is_visible(project: Path, tmp_path: Path) -> None:
@@ -264,16 +268,16 @@ def test_a_box_smaller_than_a_pixel_changes_nothing(project: Path) -> None:
     np.testing.assert_array_equal(masks(project)[10], before)
 
 
-def test_a_box_is_where_the_object_ends(project: Path, truth: list[NDArray[np.uint8]]) -> None:
+def test_a_box_removes_the_part_of_the_object_outside_it(project: Path, truth: list[NDArray[np.uint8]]) -> None:
     left, top, right, bottom = 20, 10, 65, 100  # half of object 1
     box = (left / WIDTH, top / HEIGHT, (right - left) / WIDTH, (bottom - top) / HEIGHT)
     add_corrections(project, [Correction(5, box=box, object_id=1)])
-    found = masks(project, keep=["1"])[5]
-    assert not found[:, right + 4 :].any()
+    mask = masks(project, keep=["1"])[5]
+    assert not mask[:, right + 4 :].any()
     assert masks(project)[5][truth[5] == 2].mean() > 0.9
 
 
-def test_a_box_is_of_the_object_that_is_in_it(project: Path, truth: list[NDArray[np.uint8]]) -> None:
+def test_a_box_applies_to_the_object_inside_it(project: Path, truth: list[NDArray[np.uint8]]) -> None:
     rows, columns = np.nonzero(truth[5] == 1)
     right, bottom = columns.min() + np.ptp(columns) // 8, rows.max() + 1
     assert truth[5][bottom // 2, right // 2] != 1  # the middle of the box is beside it
@@ -281,11 +285,11 @@ def test_a_box_is_of_the_object_that_is_in_it(project: Path, truth: list[NDArray
     assert not masks(project, keep=["1"])[5][:, right + 4 :].any()
 
 
-def test_undo_takes_the_last_one_back(project: Path, truth: list[NDArray[np.uint8]]) -> None:
+def test_undo_removes_the_last_correction(project: Path, truth: list[NDArray[np.uint8]]) -> None:
     before = masks(project)
-    x, y = middle(truth[0], 2)
-    for words in (["--remove", f"{x},{y}@0s"], ["--add", "0.9,0.1@1s"]):
-        assert main(["correct", str(project), *words, "-q"]) == 0
+    x, y = object_center(truth[0], 2)
+    for arguments in (["--remove", f"{x},{y}@0s"], ["--add", "0.9,0.1@1s"]):
+        assert main(["correct", str(project), *arguments, "-q"]) == 0
     assert len(read_project(project).corrections) == 2
     for _ in range(2):
         add_corrections(project, undo=True)
@@ -295,42 +299,46 @@ def test_undo_takes_the_last_one_back(project: Path, truth: list[NDArray[np.uint
         add_corrections(project, undo=True)
 
 
-def changed(change: Callable[[dict[str, Any]], object]) -> Callable[[Path], None]:
+def edit_document(change: Callable[[dict[str, Any]], object]) -> Callable[[Path], None]:
     def apply(project: Path) -> None:
-        said = json.loads(project.read_text())
-        change(said)
-        project.write_text(json.dumps(said))
+        document = json.loads(project.read_text())
+        change(document)
+        project.write_text(json.dumps(document))
 
     return apply
 
 
-def without_entry(archive: Path, name: str) -> None:
+def remove_entry(archive: Path, name: str) -> None:
     with zipfile.ZipFile(archive) as file:
-        others = {one: file.read(one) for one in file.namelist() if one != name}
+        other_entries = {entry: file.read(entry) for entry in file.namelist() if entry != name}
     with zipfile.ZipFile(archive, "w") as file:
-        for one, content in others.items():
-            file.writestr(one, content)
+        for entry, content in other_entries.items():
+            file.writestr(entry, content)
 
 
 BROKEN = {
     "not JSON": lambda project: project.write_text("{"),
     "maximum recursion depth": lambda project: project.write_text("[" * 99_999),
-    "'str' object has no attribute": changed(lambda said: said.update(corrections=["x"])),
-    "cannot convert float infinity": changed(lambda said: said.update(corrections=[{"frame": float("inf")}])),
-    'not a project file (no "isomer_project")': changed(lambda said: said.pop("isomer_project")),
-    "made by a later Isomer": changed(lambda said: said.update(isomer_project=2)),
-    '"isomer_project" must be 1 to 1, not x': changed(lambda said: said.update(isomer_project="x")),
-    'no "size"': changed(lambda said: said.pop("size")),
-    "must be an object ID, a point": changed(lambda said: said.update(keep=["him"])),
-    "a correction outside the frame": changed(lambda said: said.update(corrections=[{"frame": 3, "add": [[2, 0]]}])),
-    "runs do not make up": changed(
-        lambda said: said.update(corrections=[{"frame": 3, "mask": {"size": [2, 2], "counts": "1"}}])
+    "'str' object has no attribute": edit_document(lambda document: document.update(corrections=["x"])),
+    "cannot convert float infinity": edit_document(
+        lambda document: document.update(corrections=[{"frame": float("inf")}])
     ),
-    "stride=0: must be 1 or more": changed(lambda said: said.update(stride=0)),
-    "threshold=2.0: must be": changed(lambda said: said.update(threshold=2)),
-    '"moments" must have 2 or more entries': changed(lambda said: said.update(moments=[])),
-    '"number" of an object must be 1 to 255': changed(lambda said: said["objects"][0].update(number=256)),
-    "lacks objects/00003.png": lambda project: without_entry(default_project_path(project), "objects/00003.png"),
+    'not a project file (no "isomer_project")': edit_document(lambda document: document.pop("isomer_project")),
+    "made by a later Isomer": edit_document(lambda document: document.update(isomer_project=2)),
+    '"isomer_project" must be 1 to 1, not x': edit_document(lambda document: document.update(isomer_project="x")),
+    'no "size"': edit_document(lambda document: document.pop("size")),
+    "must be an object ID, a point": edit_document(lambda document: document.update(keep=["him"])),
+    "a correction outside the frame": edit_document(
+        lambda document: document.update(corrections=[{"frame": 3, "add": [[2, 0]]}])
+    ),
+    "runs do not make up": edit_document(
+        lambda document: document.update(corrections=[{"frame": 3, "mask": {"size": [2, 2], "counts": "1"}}])
+    ),
+    "stride=0: must be 1 or more": edit_document(lambda document: document.update(stride=0)),
+    "threshold=2.0: must be": edit_document(lambda document: document.update(threshold=2)),
+    '"moments" must have 2 or more entries': edit_document(lambda document: document.update(moments=[])),
+    '"number" of an object must be 1 to 255': edit_document(lambda document: document["objects"][0].update(number=256)),
+    "lacks objects/00003.png": lambda project: remove_entry(default_project_path(project), "objects/00003.png"),
     "no such file": lambda project: project.write_text(project.read_text().replace('"clip"', '"clop"')),
     "not the video of this project; restore the original file": lambda project: write_image(
         project.with_name("clip") / "x.png", np.zeros((192, 320), np.uint8)
@@ -340,7 +348,7 @@ BROKEN = {
 
 
 @pytest.mark.parametrize("name", ["sheet.mp4", "sheet"])
-def test_a_sheet_that_is_no_image_is_refused_before_the_work(
+def test_a_bad_sheet_suffix_is_refused_before_reading_the_video(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("isomer.segment.tracking.open_frames", None)
@@ -354,14 +362,14 @@ def test_a_broken_project_is_refused_in_a_line(
 ) -> None:
     BROKEN[problem](project)
     assert main(["segment", str(project), "-o", str(tmp_path / "out.mp4"), "-q"]) == 2
-    said = capsys.readouterr().err
-    assert problem in said
-    assert said.count("\n") == 1
+    stderr = capsys.readouterr().err
+    assert problem in stderr
+    assert stderr.count("\n") == 1
     assert not (tmp_path / "out.mp4").exists()
 
 
 @pytest.mark.parametrize(
-    ("words", "problem"),
+    ("arguments", "problem"),
     [
         (["--add", "0.5"], "--add 0.5: must be a point"),
         (["--add", "0.5,0.5@99s"], "--add 0.5,0.5@99s: after the last frame, 39"),
@@ -372,10 +380,10 @@ def test_a_broken_project_is_refused_in_a_line(
     ],
 )
 def test_a_bad_correction_is_refused_in_a_line(
-    words: list[str], problem: str, project: Path, capsys: pytest.CaptureFixture[str]
+    arguments: list[str], problem: str, project: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     before = project.read_text()
-    assert main(["correct", str(project), *words]) == 2
+    assert main(["correct", str(project), *arguments]) == 2
     assert capsys.readouterr().err.startswith(f"isomer: {problem}")
     assert project.read_text() == before
 
@@ -384,19 +392,19 @@ def test_the_object_at_a_point_is_segmented(
     project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
-    words = ["segment", str(project.with_name("clip")), "--format", "masks", "--size", "256", "-q"]
-    x, y = middle(truth[5], 2)
-    assert main([*words, "--at", f"{x},{y}@5", "-o", str(tmp_path / "known")]) == 0
-    found = read_gray(tmp_path / "known/00020.png") > 0
-    assert found[truth[20] == 2].mean() > 0.9
-    assert not found[truth[20] == 1].any()
-    assert main([*words, "--at", "0.9,0.1@5", "-o", str(tmp_path / "new")]) == 0
+    arguments = ["segment", str(project.with_name("clip")), "--format", "masks", "--size", "256", "-q"]
+    x, y = object_center(truth[5], 2)
+    assert main([*arguments, "--at", f"{x},{y}@5", "-o", str(tmp_path / "known")]) == 0
+    mask = read_gray(tmp_path / "known/00020.png") > 0
+    assert mask[truth[20] == 2].mean() > 0.9
+    assert not mask[truth[20] == 1].any()
+    assert main([*arguments, "--at", "0.9,0.1@5", "-o", str(tmp_path / "new")]) == 0
     assert read_gray(tmp_path / "new/00005.png")[int(0.1 * HEIGHT), int(0.9 * WIDTH)]
-    assert main([*words, "--at", "2,0.1@5", "-o", str(tmp_path / "none")]) == 2
+    assert main([*arguments, "--at", "2,0.1@5", "-o", str(tmp_path / "none")]) == 2
     assert not (tmp_path / "none").exists()
 
 
-def test_outputs_of_the_object_at_a_point_are_next_to_the_video_as_it_was_named(
+def test_outputs_of_the_object_at_a_point_go_next_to_a_symlinked_video(
     project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())

@@ -37,8 +37,8 @@ def project(tmp_path):
     return create_project(tmp_path, BOXES)
 
 
-def correct(project, *words):
-    assert main(["correct", str(project), *words]) == 0
+def correct(project, *arguments):
+    assert main(["correct", str(project), *arguments]) == 0
 
 
 def read_maps(project, **options):
@@ -62,12 +62,12 @@ def test_a_clicked_part_is_added_and_a_clicked_object_removed(project):
     assert_shows(read_maps(project), 1, 2)
 
 
-@pytest.mark.parametrize("words", [[], ["--object", "2"]])
-def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_path, words):
+@pytest.mark.parametrize("arguments", [[], ["--object", "2"]])
+def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_path, arguments):
     twins = [MovingBox((245, 245, 245), (40, 40), lambda n, y=y: (200 + 6 * n, y)) for y in (20, 120)]
     project = create_project(tmp_path, [BOXES[0], *twins])
     truth = np.stack([labels for _, labels in render_boxes([BOXES[0], *twins], 3)])
-    correct(project, "--add", "0.7,0.2@1", *words, "--redraw", "1")
+    correct(project, "--add", "0.7,0.2@1", *arguments, "--redraw", "1")
     assert iou(read_maps(project, keep=[2]) > 127, truth == 2) > 0.88
     assert iou(read_maps(project, drop=[2]) > 127, truth == 1) > 0.88
 
@@ -81,10 +81,12 @@ def test_what_remains_of_a_removed_object_does_not_replace_the_hidden_main_one(t
     monkeypatch.setattr("isomer.objects.redrawn_shots.split_into_shots", lambda frames: ((0, 0, f) for f in frames))
     project = create_project(tmp_path, boxes)
     correct(project, "--remove", "0.55,0.25@0", "--redraw", "0")
-    used, nearest = set(), redrawing.nearest_memories
-    monkeypatch.setattr(redrawing, "nearest_memories", lambda found, n: used.update(found) or nearest(found, n))
+    used_frames, nearest = set(), redrawing.nearest_memories
+    monkeypatch.setattr(
+        redrawing, "nearest_memories", lambda memories, n: used_frames.update(memories) or nearest(memories, n)
+    )
     assert iou(read_maps(project)[3] > 127, TRUTH[3] == 1) > 0.88
-    assert used >= {1, 2, 3}
+    assert used_frames >= {1, 2, 3}
 
 
 def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
@@ -99,8 +101,8 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
         clicked = read_maps(project)
     assert_shows(clicked, 1)
 
-    [stored] = project.with_suffix(".cache").iterdir()
-    stored.write_bytes(stored.read_bytes()[:500])
+    [cache_file] = project.with_suffix(".cache").iterdir()
+    cache_file.write_bytes(cache_file.read_bytes()[:500])
     np.testing.assert_array_equal(read_maps(project), clicked)
 
     correct(project, "--undo")
@@ -108,7 +110,7 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     np.testing.assert_array_equal(read_maps(project), before)
 
 
-def test_a_redrawing_that_was_stored_without_detail_gets_none(project):
+def test_a_redrawing_stored_without_the_detail_key_gets_no_detail(project):
     correct(project, "--add", "0.2,0.36@0", "--redraw", "0")
     detailed, content = read_maps(project), json.loads(project.read_text())
     assert content["corrections"][-1].pop("detail")
@@ -116,10 +118,10 @@ def test_a_redrawing_that_was_stored_without_detail_gets_none(project):
     correct(project, "--remove", "0.81,0.42@0")
     correct(project, "--undo")
     assert json.loads(project.read_text()) == content
-    assert (read_maps(project) != detailed).any((1, 2)).tolist() == [False, True, True]  # the corrected frame never
+    assert (read_maps(project) != detailed).any((1, 2)).tolist() == [False, True, True]  # all but the corrected frame
 
 
-def test_a_shot_without_an_object_stays_and_says_why(tmp_path):
+def test_a_shot_without_an_object_is_unchanged_and_causes_a_warning(tmp_path):
     project = create_project(tmp_path, [])
     correct(project, "--redraw", "1")
     for _ in range(2):
@@ -133,7 +135,7 @@ def test_a_wrong_time_is_refused(project, capsys, time):
     assert f"--redraw {time}" in capsys.readouterr().err
 
 
-def test_other_corrections_are_typed_and_stored_as_before(project):
+def test_re_still_abbreviates_remove_and_stores_no_redraw_key(project):
     correct(project, "--re", "0.81,0.42@0")
     [correction] = json.loads(project.read_text())["corrections"]
     assert (correction["remove"], "redraw" in correction) == ([[0.81, 0.42]], False)
