@@ -41,13 +41,6 @@ LAYOUTS = {
     "ours": "{}/frames",
     "FBMS": "{}",
 }
-ANNOTATIONS = {
-    "DAVIS": "Annotations/480p/{}",
-    "YouTube-VOS": "Annotations/{}",
-    "DAVSOD": "{}/GT",
-    "ours": "{}/masks",
-    "FBMS": "{}/GroundTruth",
-}
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

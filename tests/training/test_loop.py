@@ -249,24 +249,21 @@ def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch
 
 
 def test_full_disk_keeps_the_earlier_checkpoint(config_file: Path) -> None:
-    config = load_config(config_file, ["optimizer.steps=1"])
+    config = load_config(config_file, ["optimizer.schedule=constant", "optimizer.steps=1"])
     assert train(config)
     before = (config.output / "last.pt").read_bytes()
-    longer = load_config(config_file, ["optimizer.steps=1", "seed=5"])
+    longer = load_config(config_file, ["optimizer.schedule=constant", "optimizer.steps=2"])
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     handler = signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-    (config.output / "last.pt").rename(config.output / "kept.pt")
-    checkpoint = config.output / "last.pt"
     try:
         resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 20, hard))
         with pytest.raises(InputError, match="cannot be written") as error:
-            train(longer)
+            train(longer, resume=True)
         assert str(error.value).count("last.pt") == 1
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
         signal.signal(signal.SIGXFSZ, handler)
-    assert not checkpoint.exists()
-    assert (config.output / "kept.pt").read_bytes() == before
+    assert (config.output / "last.pt").read_bytes() == before
     assert not [path for path in config.output.iterdir() if path.name.startswith(".")]
 
 
