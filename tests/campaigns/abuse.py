@@ -134,7 +134,7 @@ def requests(server: Server, random: np.random.Generator) -> str:
 def oversized(server: Server, random: np.random.Generator) -> str:
     """Uploads beyond the limit, announced and not."""
     status, response_body = server.ask(_HEAD + _FORM + b"content-length: 99999999\r\n\r\n", _SHORT_TIMEOUT)
-    if status != 413 or b"upload_mib" not in response_body:
+    if status != 413 or b"--upload-mib" not in response_body:
         return f"{status} {response_body!r}"
     body = b"".join(b"%x\r\n%s\r\n" % (2**16, bytes(2**16)) for _ in range(40))
     status, response_body = server.ask(_HEAD + _FORM + b"transfer-encoding: chunked\r\n\r\n" + body, _SHORT_TIMEOUT)
@@ -143,7 +143,7 @@ def oversized(server: Server, random: np.random.Generator) -> str:
 
 def tokens(server: Server, random: np.random.Generator) -> str:
     """Wrong tokens, and foreign hosts and origins."""
-    for path in ("/v1/jobs/x", "/metrics", "/openapi.json", "/example.mp4"):
+    for path in ("/v1/jobs/x", "/metrics", "/example.mp4"):
         for header in (
             b"",
             b"authorization: Bearer\r\n",

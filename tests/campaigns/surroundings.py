@@ -11,9 +11,9 @@ from itertools import product
 from pathlib import Path
 
 import numpy as np
+from command_specs import COMMANDS, NETWORK, CommandSpec
 from samples import draw_frames, write_video
 from trial import CommandResult, Outcome, Verdict, find_fault, judge, run
-from verbs import COMMANDS, NETWORK, CommandSpec
 
 _LONG = 10_000
 _KIB = 2**10

@@ -15,7 +15,7 @@ from encoded_videos import encode, moving_images, quadrants
 from numpy.typing import NDArray
 from PIL import Image
 from real_videos import with_filter
-from test_colour import HLG, PQ, TO_BT2020, hdr_code
+from test_color import HLG, PQ, TO_BT2020, hdr_code
 
 from isomer import segment_video
 from isomer.errors import InputError

@@ -255,7 +255,7 @@ def test_channels_may_have_another_order(tmp_path: Path, suffix: str) -> None:
 def test_audio_of_any_sample_rate_is_in_sync(
     tmp_path: Path, suffix: str, codec: str, rate: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("test_sound.RATE", rate)
+    monkeypatch.setattr("test_audio.RATE", rate)
     path = write(write_video(tmp_path / "clip.mkv", [0.4, 1.2], frame_times(0.04), codec=codec), suffix)
     assert_in_sync(path, [0.4, 1.2], tolerance=0.005)
 
