@@ -38,11 +38,14 @@ def encode(
     container: dict[str, str] | None = None,
     reformat: dict[str, object] | None = None,
 ) -> Path:
+    options = options or {"crf": "10"}
+    if codec == "libx264":  # with AVX-512, its macroblock tree gives other images from run to run
+        options = {"x264-params": "mbtree=0"} | options
     with av.open(str(path), "w", container_options=container or {}) as file:
         stream = None
         for index, image in enumerate(images):
             if stream is None:
-                stream = file.add_stream(codec, rate=fps, options=options or {"crf": "10"})
+                stream = file.add_stream(codec, rate=fps, options=options)
                 stream.height, stream.width = image.shape[:2]
                 stream.pix_fmt = pixel_format
                 stream.codec_context.time_base = Fraction(1, 90_000) if times else 1 / Fraction(fps)
