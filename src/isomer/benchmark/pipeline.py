@@ -27,7 +27,7 @@ from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
 from isomer.flow.warp import resize_map
 from isomer.media import OUTPUT_FORMATS, Frame, SegmentedFrame, open_frames, open_output
-from isomer.media.images.resize import network_size, resize_image
+from isomer.media.images.resize import downscale, network_size, resize_image
 from isomer.model.weights import find_checkpoint
 from isomer.model.zoo import create_model
 from isomer.objects.detail import DetailRefiner
@@ -205,7 +205,8 @@ class _Run:
         flows = self._time("flow", lambda: [self._flow(*pair) for pair in pairs])
         colors = self._time("flow colours", lambda: [flow_to_image(flow) for flow in islice(cycle(flows), views)])
         image, *flow_images = self._time(
-            "resize", lambda: [resize_image(image, self._size) for image in (source.image, *colors)]
+            "resize",
+            lambda: [downscale(source.image, self._size), *(resize_image(flow, self._size) for flow in colors)],
         )
         inputs = np.stack([image] * batch * views), np.stack(flow_images * batch)
         maps = self._time("network", partial(self._backend, *inputs), batch)

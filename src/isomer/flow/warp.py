@@ -38,7 +38,7 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
 def warp_flow(other: Flow, values: NDArray[np.float32], flow: Flow) -> tuple[Flow, NDArray[np.float32]]:
     """Return `warp_backward` of another flow and of a map of its size, in half the time of two calls."""
     # OpenCV is fast for one channel and for four, but not for two or three. A complex number copies x and y at once.
-    planes = np.zeros((*values.shape, 4), np.float32)
+    planes: NDArray[np.float32] = np.zeros((*values.shape, 4), np.float32)
     planes.view(np.complex64)[..., :1], planes[..., 2] = other.view(np.complex64), values
     warped = warp_backward(planes, flow)
     return warped.view(np.complex64)[..., :1].copy().view(np.float32), warped[..., 2]

@@ -123,7 +123,7 @@ def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
     count, labels = cv2.connectedComponents(mask.view(np.uint8))
     if count == 2 and (mask & by).any():  # the usual case
-        return mask.copy()
+        return np.array(mask)
     is_touched = np.zeros(count, bool)
     is_touched[labels[mask & by]] = True
     return is_touched.take(np.asarray(labels, np.intp))
