@@ -125,7 +125,8 @@ def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint
 def _invert(step: Correspondence) -> Correspondence:
     """Return the opposite correspondence of neighboring frames; estimating it takes longer and is no better."""
     opposite = -step.flow
-    return _add_confidence(warp_flow(opposite, step.confidence, opposite)[0], *step.images[::-1])
+    flow, _ = warp_flow(opposite, step.confidence, opposite)  # faster than `warp_backward` of the flow alone
+    return _add_confidence(flow, *step.images[::-1])
 
 
 def _join(rest: Correspondence, step: Correspondence) -> Correspondence:

@@ -41,7 +41,8 @@ def load_network(
         threads: Number of threads; by default one per core.
         is_static: Whether to compile it for each shape of the inputs: a quarter faster, if these rarely change.
         precision: As for `isomer.runtime.create_backend`.
-        bfloat16: Whether OpenVINO may compute in it where the processor can; large Transformers take half the time.
+        bfloat16: Whether OpenVINO uses bfloat16 if the processor has it. Large Transformers then take half the time,
+            but RAFT's flow would differ by 0.1 pixels.
     """
     if runtime is None:
         runtime = "onnx" if find_spec("onnxruntime") and not find_spec("openvino") else "openvino"

@@ -67,7 +67,7 @@ class Sam2:
 
     def __init__(self, runtime: Runtime | None = None) -> None:
         self._encode, self._memorize, self._attend, self._decode = (
-            # The decoder is fast anyway, and its points need more digits than bfloat16 has.
+            # The decoder takes little of the time, and in bfloat16 its masks can be far off.
             load_network(f"sam2_{part}", "SAM 2", runtime, is_static=False, bfloat16=part != "decoder")
             for part in ("encoder", "memory_encoder", "memory_attention", "decoder")
         )

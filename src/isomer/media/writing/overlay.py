@@ -48,5 +48,6 @@ def _draw_object(
     cv2.copyTo(cv2.transform(image[box], tint), mask[box], overlay[box])
     disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * reach + 1,) * 2)
     outline = cv2.morphologyEx(mask[box], cv2.MORPH_GRADIENT, disc)
+    # A transform to one color, because OpenCV copies through a mask only from an image.
     pale = np.column_stack([np.zeros((3, 3)), 255 + _OUTLINE_WEIGHT * (np.array(color) - 255)])
     cv2.copyTo(cv2.transform(image[box], pale), outline, overlay[box])
