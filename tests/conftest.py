@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import math
 import os
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -22,6 +23,10 @@ def pytest_configure() -> None:
     """Use one thread of PyTorch per process: tests run in parallel, and waiting threads would take their cores."""
     os.environ.setdefault("OMP_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
+    # Some tests import the runtimes themselves, whose telemetry is on by default.
+    os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
+    with suppress(ImportError):
+        import isomer.runtime.openvino_core  # noqa: F401
 
 
 @pytest.hookimpl(optionalhook=True)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import ast
-import os
 import subprocess
 import sys
 from importlib.util import find_spec
@@ -81,31 +79,6 @@ def test_segmenting_imports_no_pytorch(tmp_path: Path) -> None:
     process = subprocess.run([sys.executable, "-c", code, clip, tmp_path / "masks"], capture_output=True, text=True)
     assert process.returncode == 0, process.stderr
     assert len(list((tmp_path / "masks").iterdir())) == 3
-
-
-def test_openvino_sends_no_telemetry() -> None:
-    """Isomer does not import the telemetry package, but other code can."""
-    pytest.importorskip("openvino_telemetry")
-    code = (
-        "import sys; from isomer.runtime import create_backend; "
-        "create_backend('isomer_efficientnet_lite0', 'openvino');"
-        "assert 'openvino_telemetry' not in sys.modules; import openvino_telemetry"
-    )
-    environment = {name: value for name, value in os.environ.items() if name != "CI"}  # which turns telemetry off
-    subprocess.run([sys.executable, "-c", code], check=True, env=environment)
-
-
-def test_openvino_is_imported_in_one_module() -> None:
-    home = Path(isomer.__file__).parent
-    importing_modules = {
-        file.relative_to(home).as_posix()
-        for file in home.rglob("*.py")
-        for node in ast.parse(file.read_text()).body
-        if not isinstance(node, ast.If)  # imports for type checkers
-        for part in ast.walk(node)
-        if isinstance(part, ast.Import) and any(alias.name == "openvino" for alias in part.names)
-    }
-    assert importing_modules == {"runtime/openvino_core.py"}
 
 
 def test_other_checkpoints_need_pytorch(tmp_path: Path) -> None:

@@ -82,9 +82,9 @@ def _load_in_openvino(path: Path, threads: int | None, is_static: bool, bfloat16
 
 
 def _load_in_onnxruntime(path: Path, threads: int | None) -> NetworkFunction:
-    import onnxruntime
+    from isomer.runtime.onnx_core import ort
 
-    options = onnxruntime.SessionOptions()
+    options = ort.SessionOptions()
     options.intra_op_num_threads = threads or 0
-    session = onnxruntime.InferenceSession(path, options, providers=["CPUExecutionProvider"])
+    session = ort.InferenceSession(path, options, providers=["CPUExecutionProvider"])
     return partial(session.run, None)

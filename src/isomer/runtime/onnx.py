@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import numpy as np
-import onnxruntime
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.model.weights import find_checkpoint, find_graph
 from isomer.runtime.backend import Backend
 from isomer.runtime.cache import get_network_folder, load_or_create
+from isomer.runtime.onnx_core import ort
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -35,7 +35,7 @@ class OnnxBackend(Backend):
         return lambda: np.asarray(probabilities)
 
 
-def _load(model: str | Path | Isomer) -> onnxruntime.InferenceSession:
+def _load(model: str | Path | Isomer) -> ort.InferenceSession:
     if not isinstance(model, (str, Path)):
         return _open(_convert(model))[1]
     if graph := find_graph(model):
@@ -49,7 +49,7 @@ def _load(model: str | Path | Isomer) -> onnxruntime.InferenceSession:
     )[1]
 
 
-def _read(path: Path) -> onnxruntime.InferenceSession:
+def _read(path: Path) -> ort.InferenceSession:
     if not path.is_file():
         raise InputError(f"{path}: no such file; check the path")
     try:
@@ -61,9 +61,9 @@ def _read(path: Path) -> onnxruntime.InferenceSession:
     return session
 
 
-def _open(network: bytes) -> tuple[bytes, onnxruntime.InferenceSession]:
+def _open(network: bytes) -> tuple[bytes, ort.InferenceSession]:
     """Return the serialized network, and a session that runs it."""
-    return network, onnxruntime.InferenceSession(network, providers=["CPUExecutionProvider"])
+    return network, ort.InferenceSession(network, providers=["CPUExecutionProvider"])
 
 
 def _convert(model: str | Path | Isomer) -> bytes:

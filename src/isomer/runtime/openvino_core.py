@@ -12,7 +12,7 @@ from typing import Any
 
 
 @contextmanager
-def _hide(*packages: str) -> Iterator[None]:
+def hide_packages(*packages: str) -> Iterator[None]:
     """Let imports of some packages fail, which OpenVINO takes as not installed."""
     modules: dict[str, Any] = sys.modules
     hidden = [name for name in packages if name not in modules]
@@ -25,16 +25,16 @@ def _hide(*packages: str) -> Iterator[None]:
 
 
 # On import, OpenVINO sends usage data to its developers. Its converter of models takes as long to load as all the rest.
-with _hide("openvino_telemetry", "openvino.tools.ovc"):
+with hide_packages("openvino_telemetry", "openvino.tools.ovc"):
     import openvino as ov
 
-__all__ = ["compile_model", "core", "fold_constants", "ov"]
+__all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov"]
 
 _log = logging.getLogger(__name__)
 
 
 def _convert_model(*arguments: Any, **options: Any) -> ov.Model:
-    with _hide("openvino_telemetry"):
+    with hide_packages("openvino_telemetry"):
         from openvino.tools.ovc import convert_model
     return convert_model(*arguments, **options)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import os
 import sys
 import tempfile
 from collections.abc import Iterable, Sequence
@@ -79,8 +78,10 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
 
 def quantize(model: ov.Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str]) -> ov.Model:
     """Return a model in 8-bit integers, but for the nodes whose names match; samples are its inputs by name."""
-    os.environ.setdefault("NNCF_CI", "1")  # otherwise it sends usage data to its developers
-    import nncf
+    from isomer.runtime.openvino_core import hide_packages
+
+    with hide_packages("openvino_telemetry"):  # with which NNCF sends usage data to its developers
+        import nncf
 
     nncf.set_log_level(logging.ERROR)
     with redirect_stdout(sys.stderr):  # it prints its progress
