@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media.images.files import decode_gray, encode_image
-from isomer.media.labels import object_ids
+from isomer.media.labels import object_ids, resize_labels
 
 
 @dataclass(frozen=True)
@@ -145,6 +145,29 @@ def add_object(object_id: int, frame: FrameTime, box: tuple[float, float, float,
 def next_id(ids: Iterable[int]) -> int:
     """Return the ID of a new object, at most 255."""
     return min(max(ids, default=0) + 1, 255)
+
+
+def update_objects(
+    objects: Iterable[TrackedObject],
+    frame_times: Sequence[FrameTime],
+    before: MapSequence,
+    after: MapSequence,
+    positions: Iterable[int],
+) -> list[TrackedObject]:
+    """Return the objects after a change of the label maps at some positions, with new ones and without removed ones."""
+    changed: dict[int, list[int]] = {}  # positions by object ID
+    for position in positions:
+        old, new = before[position], after[position]
+        old = resize_labels(old, new.shape)
+        for object_id in {*object_ids(old[old != new]), *object_ids(new[old != new])}:
+            changed.setdefault(object_id, []).append(position)
+    by_id = {object_id: add_object(object_id, frame_times[found[0]]) for object_id, found in changed.items()}
+    by_id |= {obj.id: obj for obj in objects}
+    updated = (
+        update_object(by_id[object_id], frame_times, before, after, changed.get(object_id, ()))
+        for object_id in sorted(by_id)
+    )
+    return [obj for obj in updated if obj is not None]
 
 
 def update_object(

@@ -1,1 +1,5 @@
-"""Results of a video on disk: probability maps, objects and corrections."""
+"""Results of a video on disk, and the places that keep them: project files and jobs."""
+
+from isomer.results.results import Results, Step
+
+__all__ = ["Results", "Step"]

@@ -1,0 +1,142 @@
+from __future__ import annotations
+
+import zipfile
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from isomer.errors import InputError
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import FrameTime, LazyMaps, objects_in
+from isomer.objects.video_objects import VideoObjects
+from isomer.results import Results
+
+COLUMNS = {1: slice(0, 6), 2: slice(10, 14), 3: slice(18, 22)}  # of each object
+
+
+def draw(*ids: int) -> tuple[np.ndarray, np.ndarray]:
+    """Return the map and the labels of a frame with these objects."""
+    labels = np.zeros((8, 24), np.uint8)
+    for object_id in ids:
+        labels[:, COLUMNS[object_id]] = object_id
+    return np.uint8(255) * (labels > 0), labels
+
+
+def create(folder: Path | None = None) -> Results:
+    """Return four frames in two shots with object 1 and the bystander 2."""
+    results = Results(folder, 0.4)
+    for position in range(4):
+        results.append(FrameTime(2 * position, position / 10), draw(1, 2)[0], draw(1)[0])
+    labels = LazyMaps(4, lambda _: draw(1, 2)[1])
+    results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), [3])
+    return results
+
+
+def correct(results: Results, positions: list[int], *ids: int, drawn: tuple[int, ...] = ()) -> None:
+    results.begin(Correction(2 * positions[0], add=((0.5, 0.5),)))
+    for position in positions:
+        results.write(position, *draw(*ids), drawn)
+    results.commit()
+
+
+def state(results: Results) -> tuple:
+    arrays = [[values.tolist() for values in maps] for maps in (results.maps, results.main_maps, results.labels)]
+    return arrays, results.frame_times, results.cuts, results.threshold, list(results.steps)
+
+
+def test_frames_are_readable_while_later_ones_are_written(tmp_path: Path) -> None:
+    results = Results(tmp_path)
+    assert len(Results.open(tmp_path)) == 0
+    results.append(FrameTime(0, 0.0), draw(1)[0])
+    with (tmp_path / "frames.jsonl").open("a") as file:
+        file.write("[1, 0.0")  # the writer is in the middle of the next line
+    reader = Results.open(tmp_path)
+    assert (len(reader), reader.has_objects) == (1, False)
+    assert np.array_equal(reader.main_maps[0], draw(1)[0])
+
+
+def test_corrections_change_their_frames_and_objects() -> None:
+    with create() as results:
+        correct(results, [1, 2], 1, 3)
+        assert [np.unique(labels).tolist() for labels in results.labels] == [[0, 1, 2], [0, 1, 3], [0, 1, 3], [0, 1, 2]]
+        assert {obj.id: obj.spans for obj in results.objects.objects} == {
+            1: ((0, 6),),
+            2: ((0, 0), (6, 6)),
+            3: ((2, 4),),
+        }
+        correct(results, [0, 3], 1)
+        assert [obj.id for obj in results.objects.objects] == [1, 3]
+        assert results.shots == [range(3), range(3, 4)] == [results.shot_at(2), results.shot_at(3)]
+
+
+def test_bystanders_stay_hidden_until_they_are_drawn() -> None:
+    with create() as results:
+        correct(results, [0], 1, 2, 3, drawn=(3,))
+        assert np.array_equal(results.main_maps[0], draw(1, 3)[0])
+        correct(results, [0], 2, 3, drawn=(2,))
+        assert np.array_equal(results.main_maps[0], draw(2, 3)[0])
+
+
+def test_undo_and_redo_restore_everything_also_after_reopening(tmp_path: Path) -> None:
+    results = create(tmp_path)
+    states = [state(results)]
+    for positions, ids in (([0, 1], (1, 3)), ([1, 2], (3,))):
+        correct(results, positions, *ids)
+        states.append(state(results))
+    for expected in (states[1], states[0]):
+        Results.open(tmp_path).undo()
+        assert state(Results.open(tmp_path)) == expected
+    with pytest.raises(InputError, match="no correction to undo"):
+        Results.open(tmp_path).undo()
+    for expected in states[1:]:
+        Results.open(tmp_path).redo()
+        assert state(Results.open(tmp_path)) == expected
+
+
+def test_a_new_correction_replaces_the_undone_ones() -> None:
+    with create() as results:
+        correct(results, [0], 3)
+        results.undo()
+        correct(results, [1], 1)
+        assert np.array_equal(results.labels[0], draw(1, 2)[1])
+        with pytest.raises(InputError, match="no correction to redo"):
+            results.redo()
+
+
+def test_an_interrupted_correction_goes_on_after_reopening(tmp_path: Path) -> None:
+    results = create(tmp_path)
+    results.begin(Correction(0, add=((0.8, 0.5),)))
+    results.write(0, *draw(1, 2, 3))
+    reopened = Results.open(tmp_path)
+    assert not reopened.steps[-1].is_complete
+    reopened.commit()
+    assert [obj.id for obj in reopened.objects.objects] == [1, 2, 3]
+
+
+def test_a_zip_and_its_copy_have_the_same_results(tmp_path: Path) -> None:
+    with create() as results:
+        correct(results, [1], 1, 2, 3, drawn=(3,))
+        results.names[3] = "tree"
+        correct(results, [2], 1)
+        results.undo()
+        results.save(tmp_path / "a.zip")
+        with zipfile.ZipFile(tmp_path / "a.zip", "a") as archive:
+            archive.writestr("maps/../../outside.png", b"")
+        with Results.open(tmp_path / "a.zip") as packed, packed.copy(tmp_path / "copy") as unpacked:
+            assert state(packed) == state(unpacked) == state(results)
+            assert unpacked.names == {3: "tree"}
+            assert unpacked.redo() == results.redo()
+            assert state(unpacked) == state(results)
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["a.zip", "copy"]
+
+
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [("frames.jsonl", b"[1]\n"), ("frames.jsonl", b""), ("results.json", b"[]"), ("maps/00002.png", b"PNG")],
+)
+def test_damaged_results_are_refused(tmp_path: Path, name: str, content: bytes) -> None:
+    create(tmp_path)
+    (tmp_path / name).write_bytes(content)
+    with pytest.raises(InputError, match=tmp_path.name):
+        state(Results.open(tmp_path))
