@@ -18,9 +18,9 @@ from typing import NamedTuple
 
 import cv2
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
+from isomer.masks import Mask
 from isomer.media.annotations.rle import encode_rle
 from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
@@ -33,8 +33,6 @@ from isomer.segment.key_frames import Prediction
 from isomer.segment.segmenter import upsample_predictions
 from isomer.segment.tracking import find_objects
 from isomer.spool import probability_from_uint8
-
-Mask = NDArray[np.bool_]
 
 User = Callable[[Sequence[int], Sequence[Mask], Sequence[Mask]], Correction | None]
 """Corrects one of the frames, given with their masks and their true masks; None if all pixels are right."""

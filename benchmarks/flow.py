@@ -41,7 +41,7 @@ def onnxruntime(iterations: int) -> Callable[[Image, Image], Flow]:
 def pytorch(iterations: int) -> Callable[[Image, Image], Flow]:
     import torch
 
-    from isomer.runtime.convert_raft import load_raft
+    from isomer.recipes.raft import load_raft
 
     torch.set_num_threads(1)
     network = load_raft()

@@ -17,6 +17,7 @@ from isomer.option_group import OptionGroup, get_options, option
 
 if TYPE_CHECKING:
     from isomer.flow import FlowEstimator
+    from isomer.masks import Window
     from isomer.model.network import Isomer
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
@@ -41,10 +42,6 @@ def parse_fps(text: str) -> Fraction:
     if fps <= 0:
         raise ValueError("must be a number above 0, such as 25 or 30000/1001")
     return fps
-
-
-Window = tuple[slice, slice]
-"""Rows and columns of a part of the frame."""
 
 
 def parse_crop(text: str) -> Window:

@@ -11,7 +11,7 @@ torch = pytest.importorskip("torch", reason="needs PyTorch")
 onnxruntime = pytest.importorskip("onnxruntime")
 pytest.importorskip("onnxscript")
 
-from isomer.runtime.convert_raft import RAFTSmall, export_raft  # noqa: E402
+from isomer.recipes.raft import RAFTSmall, export_raft  # noqa: E402
 
 
 @pytest.mark.skipif(

@@ -7,9 +7,9 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer.cli.main import main
+from isomer.masks import iou
 from isomer.media.images.files import read_gray, write_image
 from isomer.objects import redrawing
-from isomer.objects.close_up import iou
 from isomer.options import VideoOptions
 from isomer.segment import segment_video
 from isomer.segment.tracking import find_objects
@@ -95,7 +95,7 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     redrawn = read_maps(project)
     assert (redrawn != before).any()
     with monkeypatch.context() as patch:
-        patch.delattr("isomer.runtime.sam2.Sam2.encode")
+        patch.delattr("isomer.networks.sam2.Sam2.encode")
         np.testing.assert_array_equal(read_maps(project), redrawn)
         correct(project, "--remove", "0.81,0.45@2")  # in the first frame SAM 2 loses a part of this box
         clicked = read_maps(project)

@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
+from isomer.masks import remove_regions
 from isomer.segment.appearance import FULL_WEIGHT_CELLS, MAX_CELLS, RIDGE, AppearanceModel, Regression, Sample
-from isomer.segment.regions import remove_regions
 
 CELL = 4
 GRID = (10, 16)

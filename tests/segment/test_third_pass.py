@@ -9,7 +9,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from isomer import Segmenter
 from isomer.errors import InputError
 from isomer.formats import BATCH_MANIFEST
-from isomer.objects.close_up import iou
+from isomer.masks import iou
 from isomer.objects.redrawing import Redrawer, replace_object
 from isomer.objects.references import Reference
 from isomer.options import VideoOptions

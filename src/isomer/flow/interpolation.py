@@ -8,13 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.flow.correspondence import IntermediateFrame
 from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Probability
 from isomer.media import Frame
-
-Probability = NDArray[np.float32]
 
 _MIN_CONFIDENCE = np.float32(1e-3)
 """Confidence where there is none: then the nearer key frame decides."""

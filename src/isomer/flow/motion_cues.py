@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import pixel_grid
-from isomer.options import Window
+from isomer.masks import Window
 
 CUES = 4
 """Number of channels that `compute_motion_cues` returns."""

@@ -39,7 +39,7 @@ class RAFTFlow:
         if not 64 <= size <= 1024:  # its memory grows with the fourth power
             raise ArgumentError("size", size, "must be 64 to 1024 pixels; the default is 300")
         threads = threads or (1 if cv2.getNumThreads() == 1 else None)
-        self._run = load_network("raft_small", "the flow raft", runtime, threads)  # made by isomer.runtime.convert_raft
+        self._run = load_network("raft_small", "the flow raft", runtime, threads)  # made by isomer.recipes.raft
         self._iterations = iterations
         self._size = size
 

@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.estimator import Flow
-from isomer.options import Window
+from isomer.masks import Window
 
 MAX_REMAP_SIDE = 32_766
 """Longest side of an image, in pixels, that OpenCV's `remap` takes."""

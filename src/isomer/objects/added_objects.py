@@ -14,13 +14,12 @@ import numpy as np
 
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Mask, Probability, to_probability, touched_regions
 from isomer.media import LabelMap
 from isomer.media.labels import object_ids, resize_labels
-from isomer.objects.change_model import ChangeModel, Keys, to_probability
+from isomer.objects.change_model import ChangeModel, Keys
 from isomer.objects.click_regions import find_regions
-from isomer.objects.close_up import Mask, touched_regions
 from isomer.objects.detail import DetailRefiner
-from isomer.objects.mask_corrector import Probability
 from isomer.objects.shot_frames import FLOW_SIDE, ShotFrame
 from isomer.objects.tracked_object import EditedMaps
 from isomer.spool import probability_to_uint8

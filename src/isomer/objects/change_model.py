@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.objects.mask_corrector import Probability
+from isomer.masks import Probability, to_logits, to_probability
 
 Keys = NDArray[np.float32]
 """Features of the cells of a frame, float32 [h, w, K]; see `FrameFeatures.keys`."""
@@ -16,7 +16,6 @@ Keys = NDArray[np.float32]
 _OTHERS_WEIGHT = 3.0  # weight of all frames without corrections together; each corrected frame has 1
 _PENALTY = 1.0  # weight of the squared coefficients
 _ITERATIONS = 30
-_MIN_UNCERTAINTY = 0.02  # probabilities are limited to this distance from 0 and 1, where logits are infinite
 
 
 class _Samples(NamedTuple):
@@ -79,17 +78,6 @@ def change_probability(probability: Probability, change: NDArray[np.float32]) ->
     logits = to_logits(probability)
     changed = probability + to_probability(logits + change) - to_probability(logits)
     return np.asarray(np.clip(changed, 0, 1), np.float32)
-
-
-def to_logits(probability: Probability) -> NDArray[np.float32]:
-    """Return the logits of probabilities."""
-    clipped = np.clip(probability, _MIN_UNCERTAINTY, 1 - _MIN_UNCERTAINTY)
-    return np.asarray(np.log(clipped / (1 - clipped)), np.float32)
-
-
-def to_probability(logits: NDArray[np.float32]) -> Probability:
-    """Return the probabilities of logits."""
-    return np.asarray(1 / (1 + np.exp(-np.clip(logits, -30, 30))), np.float32)
 
 
 def _add_constant(keys: Keys) -> NDArray[np.float32]:

@@ -9,9 +9,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.runtime.sam2 import MASK_SIDE, SIDE, Logits, Memory, PointKind, PromptPoint, Proposal, Sam2
-
-Mask = NDArray[np.bool_]
+from isomer.masks import Logits, Mask, iou
+from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, PromptPoint, Proposal, Sam2
 
 BACKGROUND = -10.0
 """Logit where the object certainly is not."""
@@ -112,21 +111,6 @@ class CloseUp:
         is_inside = cv2.warpAffine(np.ones(logits.shape, np.uint8), matrix, size, None, cv2.INTER_NEAREST)
         whole = cv2.warpAffine(logits + _BIAS, matrix, size, None, cv2.INTER_CUBIC, cv2.BORDER_REPLICATE)
         return np.where(is_inside, whole, BACKGROUND).astype(np.float32)
-
-
-def iou(one: Mask, other: Mask) -> float:
-    """Return the intersection over union of two masks, 0 if both are empty."""
-    return int(np.count_nonzero(one & other)) / max(int(np.count_nonzero(one | other)), 1)
-
-
-def touched_regions(mask: Mask, by: Mask) -> Mask:
-    """Return the connected regions of a mask that have a pixel in common with another mask."""
-    count, labels = cv2.connectedComponents(mask.view(np.uint8))
-    if count == 2 and (mask & by).any():  # the usual case
-        return np.array(mask)
-    is_touched = np.zeros(count, bool)
-    is_touched[labels[mask & by]] = True
-    return is_touched.take(np.asarray(labels, np.intp))
 
 
 def box_points(x: float, y: float, width: float, height: float) -> list[PromptPoint]:

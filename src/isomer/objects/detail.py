@@ -15,11 +15,8 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.motion_cues import CUES, compute_motion_cues
 from isomer.flow.warp import resize_map
+from isomer.masks import Probability, Window, to_logits, to_probability, touched_regions
 from isomer.media.images.resize import downscale, network_size
-from isomer.objects.change_model import to_logits, to_probability
-from isomer.objects.close_up import touched_regions
-from isomer.objects.mask_corrector import Probability
-from isomer.options import Window
 from isomer.runtime.bundled import Runtime, load_network
 from isomer.runtime.machine import usable_cores
 
@@ -34,7 +31,7 @@ _FAINT = -1.0  # logit above which refining the edges may turn a pixel into the 
 
 
 class DetailRefiner:
-    """Refines the maps of frames; see `isomer.model.detail_network`.
+    """Refines the maps of frames; see `isomer.recipes.detail.network`.
 
     Args:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.

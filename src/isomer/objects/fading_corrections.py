@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.key_frames import split_into_shots
 from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Mask
 from isomer.media import Frame, LabelMap
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.images.resize import resize_image
@@ -32,7 +33,6 @@ from isomer.objects.video_objects import VideoObjects, tracking_size
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction
 
-Mask = NDArray[np.bool_]
 
 _FADING_FRAMES = 12.0  # distance in frames at which the weight of a change is 1/e
 _MIN_WEIGHT = 0.1  # a change ends where its weight is lower

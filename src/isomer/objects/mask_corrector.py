@@ -1,4 +1,4 @@
-"""Runs the network for corrections, see `isomer.model.correction_network`."""
+"""Runs the network for corrections, see `isomer.recipes.corrections.network`."""
 
 from __future__ import annotations
 
@@ -10,10 +10,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Probability
 from isomer.media.images.resize import network_size, resize_image
 from isomer.runtime.bundled import load_network
-
-Probability = NDArray[np.float32]
 
 Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame's sides."""

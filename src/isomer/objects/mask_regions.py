@@ -8,10 +8,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Window
 from isomer.media import LabelMap
-
-Window = tuple[slice, slice]
-"""Rows and columns of a part of the frame."""
 
 
 class MaskRegions:

@@ -9,10 +9,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import Flow
+from isomer.masks import Window
 from isomer.media import LabelMap
 from isomer.media.labels import extend_labels
 from isomer.objects.color_histogram import COLOR_COUNT, ColorIndices, normalize_counts
-from isomer.objects.mask_regions import Window
 
 _MIN_VISIBLE = 0.25
 """Fraction of an object that must be visible to measure its motion; otherwise it is assumed to move on."""

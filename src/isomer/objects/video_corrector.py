@@ -8,7 +8,7 @@ from itertools import groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, NamedTuple
 
-from isomer.objects.close_up import Mask
+from isomer.masks import Mask
 from isomer.objects.shot_corrections import ShotCorrector
 from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import EditedMaps, MapSequence, add_object, next_id

@@ -16,9 +16,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.segment.regions import label_regions
-
-Probability = NDArray[np.float32]
+from isomer.masks import Probability, label_regions
 
 _MAX_FRAMES = 512  # key frames to learn from, evenly spaced
 MAX_CELLS = 64  # cells of the object, and of the background, to learn from in a frame
@@ -57,7 +55,7 @@ class _Regions(NamedTuple):
     """The large regions of a key frame.
 
     Attributes:
-        label_count: Number of labels of the frame, see `isomer.segment.regions`.
+        label_count: Number of labels of the frame, see `label_regions`.
         labels: Label of each region.
         tracks: ID of each region, the same in consecutive key frames.
         means: Mean features of each region.
@@ -110,7 +108,7 @@ class AppearanceModel:
             self._samples = {n: sample for n, sample in self._samples.items() if n % self._sample_interval == 0}
 
     def regions_to_remove(self) -> Iterator[NDArray[np.bool_]]:
-        """Yield for each key frame which labels to remove, see `isomer.segment.regions`."""
+        """Yield for each key frame which labels to remove, see `label_regions`."""
         scores = list(self._score_regions())
         total, length = np.zeros(self._track_count), np.zeros(self._track_count)
         for regions, score in zip(self._regions, scores, strict=True):

@@ -12,9 +12,9 @@ from numpy.typing import NDArray
 from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import warp_backward
-from isomer.runtime.appearance_inputs import create_inputs
+from isomer.masks import Probability
+from isomer.networks.appearance import create_inputs
 from isomer.runtime.bundled import Runtime, load_network
-from isomer.segment.key_frames import Probability
 
 _WEIGHT = np.float32(0.4)
 """Weight of the network's logits in those of the maps; chosen on the held-out sequences."""

@@ -11,8 +11,8 @@ from isomer.errors import ArgumentError
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.warp import place_map, resize_map
+from isomer.masks import Window
 from isomer.media import Frame
-from isomer.options import Window
 from isomer.segment.key_frames import Prediction
 
 

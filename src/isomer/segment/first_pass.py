@@ -9,12 +9,12 @@ from types import TracebackType
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Probability, remove_regions
 from isomer.media import Frame
 from isomer.segment.appearance import AppearanceModel
 from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
-from isomer.segment.key_frames import KeyFrame, Probability
+from isomer.segment.key_frames import KeyFrame
 from isomer.segment.network_input import PreparedFrame
-from isomer.segment.regions import remove_regions
 from isomer.segment.third_pass import ThirdPass
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 

@@ -10,8 +10,9 @@ from threading import Lock
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Probability
 from isomer.runtime import Backend
-from isomer.segment.key_frames import KeyFrame, Probability
+from isomer.segment.key_frames import KeyFrame
 
 
 class BatchRunner:

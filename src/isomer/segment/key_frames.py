@@ -6,16 +6,14 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
 from isomer.flow.interpolation import interpolate
+from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.segment.network_input import NetworkInput, PreparedFrame
-
-Probability = NDArray[np.float32]
 
 
 class KeyFrame(NamedTuple):

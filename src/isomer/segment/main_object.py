@@ -6,8 +6,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.segment.key_frames import Probability
-from isomer.segment.regions import label_regions, remove_regions
+from isomer.masks import Probability, label_regions, remove_regions
 
 _SMALL = 0.4  # fraction of the largest region's area below which a region is left out
 _DISTANCE = 0.5  # distance from the largest region, in square roots of its area, from which on it is

@@ -16,6 +16,7 @@ from isomer.flow import Flow, FlowEstimator, create_flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.warp import resize_map
+from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.frame import LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
@@ -33,7 +34,7 @@ from isomer.segment.first_pass import FirstPass
 from isomer.segment.fork_guard import check_process
 from isomer.segment.frames import open_capture, validate_frames
 from isomer.segment.inference import BatchRunner
-from isomer.segment.key_frames import KeyFrame, Prediction, Probability, group_by_key_frame, interpolate_frames
+from isomer.segment.key_frames import KeyFrame, Prediction, group_by_key_frame, interpolate_frames
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
 from isomer.segment.parking import FrameParking

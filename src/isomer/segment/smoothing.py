@@ -13,7 +13,8 @@ import numpy as np
 
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.segment.key_frames import KeyFrame, Probability
+from isomer.masks import Probability
+from isomer.segment.key_frames import KeyFrame
 
 Neighbor = tuple[Correspondence, Probability]
 

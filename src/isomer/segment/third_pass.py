@@ -10,11 +10,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.objects.close_up import iou
+from isomer.masks import Probability, iou
+from isomer.networks.sam2 import Memory
 from isomer.objects.redrawing import Redrawer, replace_object
 from isomer.objects.references import Reference, select_references
-from isomer.runtime.sam2 import Memory
-from isomer.segment.key_frames import KeyFrame, Probability
+from isomer.segment.key_frames import KeyFrame
 from isomer.segment.smoothing import add_neighbors, average
 from isomer.spool import Spool
 

@@ -11,8 +11,8 @@ from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.warp import place_map, warp_backward
+from isomer.masks import Window
 from isomer.media import SegmentedFrame
-from isomer.options import Window
 from isomer.segment.edges.guided_filter import Plane
 from isomer.segment.edges.refinement import EdgeRefiner
 

@@ -10,8 +10,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.warp import MAX_REMAP_SIDE
+from isomer.masks import Window
 from isomer.media.images.resize import downscale
-from isomer.options import Window
 from isomer.segment.edges.guided_filter import Plane
 
 _CERTAIN = 0.8

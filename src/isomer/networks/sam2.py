@@ -13,15 +13,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Logits
 from isomer.runtime.bundled import Runtime, load_network
 
 SIDE = 448
 """Side of the square to which images are resized: exactly four of the encoder's attention windows."""
 MASK_SIDE = SIDE // 4
 """Side of the masks that the network returns."""
-
-Logits = NDArray[np.float32]
-"""Logits of an object, float32 [h, w]: positive on it."""
 
 
 class PointKind(IntEnum):

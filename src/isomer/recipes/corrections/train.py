@@ -1,9 +1,9 @@
 """Trains the network for corrections.
 
-    python -m isomer.training.corrections corrections.safetensors --images FOLDER ... --videos DATASET ...
+    python -m isomer.recipes.corrections.train corrections.safetensors --images FOLDER ... --videos DATASET ...
 
 Folders of images have `images` and `masks`. The encoder is that of the default model and is not trained. It needs the
-extra `train`; `isomer.runtime.convert_corrections` converts the weights for the package.
+extra `train`; `isomer.recipes.corrections.convert` converts the weights for the package.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ from torch import Tensor, nn
 
 from isomer.datasets.sequences import VideoSequence
 from isomer.files import atomic_path
-from isomer.model.correction_network import CorrectionNetwork
 from isomer.model.zoo import create_model
 from isomer.process_settings import keep_freed_memory
+from isomer.recipes.arguments import create_parser, list_images, list_videos
+from isomer.recipes.corrections.network import CorrectionNetwork
+from isomer.recipes.corrections.samples import GRID, View, ViewSampler, click_errors
 from isomer.runtime import create_backend
-from isomer.training.arguments import create_parser, list_images, list_videos
-from isomer.training.click_samples import GRID, View, ViewSampler, click_errors
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
 

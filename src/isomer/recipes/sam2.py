@@ -1,6 +1,6 @@
-"""Converts SAM 2 to the four ONNX files behind `isomer.runtime.sam2`.
+"""Converts SAM 2 to the four ONNX files behind `isomer.networks.sam2`.
 
-    python -m isomer.runtime.convert_sam2 facebook/sam2.1-hiera-tiny src/isomer/weights
+    python -m isomer.recipes.sam2 facebook/sam2.1-hiera-tiny src/isomer/weights
 
 It needs the extra `export` and the package `transformers`, whose layers these modules connect.
 """
@@ -17,8 +17,8 @@ from torch.export import Dim
 from transformers import Sam2VideoConfig, Sam2VideoModel
 from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
+from isomer.networks.sam2 import MASK_SIDE, SIDE
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
-from isomer.runtime.sam2 import MASK_SIDE, SIDE
 
 _CELLS = SIDE // 16  # side of the coarsest features
 

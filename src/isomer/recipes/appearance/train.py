@@ -1,9 +1,9 @@
 r"""Trains the head behind `isomer.segment.appearance` on features of DINOv2, which stays as published.
 
-    python -m isomer.training.appearance dinov2-small/model.safetensors head.safetensors \
+    python -m isomer.recipes.appearance.train dinov2-small/model.safetensors head.safetensors \
         --videos data/video/davis-train --images data/static/duts
 
-`isomer.runtime.convert_appearance` joins both files. The features are computed once and stay in memory, 1 MB per frame,
+`isomer.recipes.appearance.convert` joins both files. The features are computed once and stay in memory, 1 MB per frame,
 so the steps are cheap: half a second on one core.
 """
 
@@ -27,10 +27,10 @@ from isomer.datasets.masks import UNKNOWN
 from isomer.datasets.sequences import VideoSequence
 from isomer.flow import DISFlow, Flow, flow_to_image
 from isomer.media.images.files import read_image
-from isomer.model.appearance_network import DINOv2Small, ObjectHead, convert_published, scale_details
-from isomer.runtime.appearance_inputs import create_inputs
+from isomer.networks.appearance import create_inputs
+from isomer.recipes.appearance.network import DINOv2Small, ObjectHead, convert_published, scale_details
+from isomer.recipes.arguments import create_parser, list_videos
 from isomer.synthetic.cutout_images import CutoutFolder
-from isomer.training.arguments import create_parser, list_videos
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
 

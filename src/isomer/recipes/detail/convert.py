@@ -1,4 +1,4 @@
-"""Converts the detail network to the files that `isomer.objects.detail` runs; `isomer.training.detail` ends with it."""
+"""Converts the detail network to the files of the package; `train.py` ends with it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import torch
 from numpy.typing import NDArray
 from torch.export import Dim
 
-from isomer.model.detail_network import DetailNetwork
+from isomer.recipes.detail.network import DetailNetwork
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.runtime.openvino_core import core, fold_constants, ov
 from isomer.runtime.quantization import quantize

@@ -7,8 +7,8 @@ import pytest
 
 torch = pytest.importorskip("torch")
 
-from isomer.model import correction_network as network  # noqa: E402
 from isomer.objects import mask_corrector as runtime  # noqa: E402
+from isomer.recipes.corrections import network  # noqa: E402
 
 
 def test_packed_features_unpack_unchanged() -> None:

@@ -1,9 +1,8 @@
 """Converts the network behind `isomer.segment.appearance` to ONNX.
 
-    python -m isomer.runtime.convert_appearance dinov2-small/model.safetensors head.safetensors appearance.onnx
+    python -m isomer.recipes.appearance.convert dinov2-small/model.safetensors head.safetensors appearance.onnx
 
-joins the published weights `facebook/dinov2-small` with a head from `isomer.training.appearance`. It needs the extra
-`export`.
+joins the published weights `facebook/dinov2-small` with a head from `train.py`. It needs the extra `export`.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ import torch
 from safetensors.torch import load_file
 from torch.export import Dim
 
-from isomer.model.appearance_network import DETAIL, PATCH, AppearanceNetwork, convert_published
+from isomer.recipes.appearance.network import DETAIL, PATCH, AppearanceNetwork, convert_published
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
 
 

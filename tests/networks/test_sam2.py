@@ -7,8 +7,9 @@ import numpy as np
 import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
 
-from isomer.objects.close_up import iou, load_sam2
-from isomer.runtime.sam2 import MASK_SIDE, SIDE, PointKind, Sam2
+from isomer.masks import iou
+from isomer.networks.sam2 import MASK_SIDE, SIDE, PointKind, Sam2
+from isomer.objects.close_up import load_sam2
 
 FRAMES = list(render_boxes(BOXES, 20))
 
@@ -37,7 +38,7 @@ def test_threads_can_share_a_network():
 
 def test_converted_modules_track_like_transformers():
     torch, transformers = pytest.importorskip("torch"), pytest.importorskip("transformers")
-    from isomer.runtime import convert_sam2 as parts
+    from isomer.recipes import sam2 as parts
 
     torch.manual_seed(0)
     sam = transformers.Sam2VideoModel(parts.resize_config(transformers.Sam2VideoConfig())).eval().requires_grad_(False)

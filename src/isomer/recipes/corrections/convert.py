@@ -1,8 +1,8 @@
 """Converts the network for corrections to the ONNX files that `isomer.objects` runs.
 
-    python -m isomer.runtime.convert_corrections corrections.safetensors src/isomer/weights
+    python -m isomer.recipes.corrections.convert corrections.safetensors src/isomer/weights
 
-It needs the extra `export`, and the weights from `isomer.training.corrections`.
+It needs the extra `export`, and the weights from `isomer.recipes.corrections.train`.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import torch
 from safetensors.torch import load_file
 from torch.export import Dim
 
-from isomer.model.correction_network import GUIDES, CorrectionNetwork
+from isomer.recipes.corrections.network import GUIDES, CorrectionNetwork
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 
 _MAX_CELLS = 128  # maximum height and width of an image, in strides

@@ -8,7 +8,7 @@ import pytest
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
-from isomer.model.appearance_network import DINOv2Small, convert_published  # noqa: E402
+from isomer.recipes.appearance.network import DINOv2Small, convert_published  # noqa: E402
 
 WIDTH, HEADS, GRID = 384, 6, 37
 

@@ -7,7 +7,7 @@ import pytest
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
-from isomer.training.appearance import BatchSampler, Sample, train  # noqa: E402
+from isomer.recipes.appearance.train import BatchSampler, Sample, train  # noqa: E402
 
 ROWS, COLUMNS = 6, 8
 

@@ -9,11 +9,11 @@ import numpy as np
 
 from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
+from isomer.recipes.detail.rough_maps import Example
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
-from isomer.training.rough_maps import Example
 from isomer.training.simulated_motion import simulate_cues, smooth_noise
 
 _FRAMES = 0.4  # fraction of the samples that are frames of a video

@@ -9,8 +9,8 @@ torch = pytest.importorskip("torch", reason="needs PyTorch")
 onnxruntime = pytest.importorskip("onnxruntime")
 pytest.importorskip("onnxscript")
 
-from isomer.model.appearance_network import AppearanceNetwork  # noqa: E402
-from isomer.runtime.convert_appearance import export_appearance  # noqa: E402
+from isomer.recipes.appearance.convert import export_appearance  # noqa: E402
+from isomer.recipes.appearance.network import AppearanceNetwork  # noqa: E402
 
 
 @pytest.mark.skipif(

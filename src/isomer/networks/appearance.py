@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from isomer.media.images.resize import network_size, resize_image
 
-_PATCH, _DETAIL = 14, 4  # pixels per patch and side of the two inputs, see `isomer.model.appearance_network`
+_PATCH, _DETAIL = 14, 4  # pixels per patch and side of the two inputs, see `isomer.recipes.appearance.network`
 _SIZE = 376  # images have about this size squared, 720 patches; the time grows with them
 
 

@@ -1,6 +1,6 @@
 """Trains the detail network.
 
-    python -m isomer.training.detail detail.safetensors --images FOLDER ... --videos DATASET ...
+    python -m isomer.recipes.detail.train detail.safetensors --images FOLDER ... --videos DATASET ...
 
 Folders of images have `images` and `masks`. A run that was stopped goes on from `detail.state`, also with more steps.
 At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
@@ -23,19 +23,19 @@ from isomer.datasets.masks import read_image_mask
 from isomer.files import atomic_path
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import downscale
-from isomer.model.detail_network import DetailNetwork
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
 from isomer.process_settings import keep_freed_memory
-from isomer.runtime.convert_detail import export_detail
+from isomer.recipes.arguments import create_parser, list_images, list_videos
+from isomer.recipes.detail.convert import export_detail
+from isomer.recipes.detail.network import DetailNetwork
+from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
+from isomer.recipes.detail.samples import CloseUpSampler
 from isomer.segment import Segmenter
-from isomer.training.arguments import create_parser, list_images, list_videos
-from isomer.training.detail_samples import CloseUpSampler
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
 from isomer.training.pruning import prune_blocks
-from isomer.training.rough_maps import Example, ImagePredictor, predict_video
 
 _BATCH = 8
 _RATES = (6e-5, 1e-3)  # of the encoder and of the rest

@@ -1,0 +1,1 @@
+"""Frozen code that only the commands and files of earlier releases need."""

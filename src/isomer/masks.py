@@ -1,0 +1,75 @@
+"""Masks, probability maps and logits: their types, conversions, overlap and connected regions."""
+
+from __future__ import annotations
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+Mask = NDArray[np.bool_]
+"""Whether each pixel belongs to an object, bool [H, W]."""
+
+Probability = NDArray[np.float32]
+"""Probability map, float32 [H, W] in [0, 1]."""
+
+Logits = NDArray[np.float32]
+"""Logits of an object, float32 [H, W]: positive on it."""
+
+Window = tuple[slice, slice]
+"""Rows and columns of a part of the frame."""
+
+_MIN_UNCERTAINTY = 0.02  # probabilities are limited to this distance from 0 and 1, where logits are infinite
+_REMAINING = 0.1  # factor for the probability of removed regions
+_BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region is removed with it
+
+
+def to_logits(probability: Probability) -> Logits:
+    """Return the logits of probabilities."""
+    clipped = np.clip(probability, _MIN_UNCERTAINTY, 1 - _MIN_UNCERTAINTY)
+    return np.asarray(np.log(clipped / (1 - clipped)), np.float32)
+
+
+def to_probability(logits: Logits) -> Probability:
+    """Return the probabilities of logits."""
+    return np.asarray(1 / (1 + np.exp(-np.clip(logits, -30, 30))), np.float32)
+
+
+def iou(one: Mask, other: Mask) -> float:
+    """Return the intersection over union of two masks, 0 if both are empty."""
+    return int(np.count_nonzero(one & other)) / max(int(np.count_nonzero(one | other)), 1)
+
+
+def touched_regions(mask: Mask, by: Mask) -> Mask:
+    """Return the connected regions of a mask that have a pixel in common with another mask."""
+    count, labels = cv2.connectedComponents(mask.view(np.uint8))
+    if count == 2 and (mask & by).any():  # the usual case
+        return np.array(mask)
+    is_touched = np.zeros(count, bool)
+    is_touched[labels[mask & by]] = True
+    return is_touched.take(np.asarray(labels, np.intp))
+
+
+def label_regions(probability: Probability) -> tuple[int, NDArray[np.int32]]:
+    """Return the number of labels and the label of each pixel, int32 [h, w].
+
+    Connected regions with a probability of 0.5 or more have a label; 0 is the background.
+    """
+    count, labels = cv2.connectedComponents((probability >= 0.5).astype(np.uint8))
+    return count, np.asarray(labels, np.int32)
+
+
+def remove_regions(probability: Probability, is_removed: NDArray[np.bool_]) -> Probability:
+    """Return a probability map in which the probability of some regions is close to 0.
+
+    Args:
+        probability: Probability map, float32 [h, w] in [0, 1].
+        is_removed: Whether to remove the region of each label, see `label_regions`, bool [labels].
+    """
+    if not is_removed.any():
+        return probability
+    labels = label_regions(probability)[1]
+    removed = is_removed.take(labels)
+    near_removed = cv2.dilate(removed.view(np.uint8), _BORDER) > 0
+    is_kept = (labels > 0) & ~removed
+    result = np.where(near_removed & ~is_kept, probability * np.float32(_REMAINING), probability)
+    return result.astype(np.float32, copy=False)

@@ -1,0 +1,1 @@
+"""The network of the second pass: a trained head on DINOv2."""

@@ -1,0 +1,1 @@
+"""The network that changes a mask by clicks."""

@@ -1,0 +1,1 @@
+"""The network that adds limbs and exact outlines."""
