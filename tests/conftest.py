@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import pytest
+from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.scene import Scene
@@ -17,6 +19,15 @@ if TYPE_CHECKING:
     from xdist.scheduler import LoadScopeScheduling
 
     from isomer.model.network import Isomer
+
+# Property tests try the same examples in every run; the campaign tries new ones, with `--hypothesis-profile random`.
+settings.register_profile(
+    "random", derandomize=False, database=None, deadline=None, suppress_health_check=[HealthCheck.too_slow]
+)
+settings.register_profile("seeded", settings.get_profile("random"), derandomize=True)
+settings.load_profile("seeded")
+# Hypothesis also draws the constants of all imported modules, so that examples would depend on the order of the tests.
+providers._get_local_constants = lambda: providers._local_constants
 
 
 def pytest_configure() -> None:

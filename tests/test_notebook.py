@@ -38,7 +38,7 @@ def test_quickstart_runs(clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert not any(cell.get("outputs") for cell in notebook.cells), "clear the outputs before committing"
 
     nbclient.NotebookClient(
-        notebook, timeout=300, startup_timeout=300, resources={"metadata": {"path": str(clip.parent)}}
+        notebook, timeout=None, startup_timeout=1200, resources={"metadata": {"path": str(clip.parent)}}
     ).execute()
 
     outputs = [output for cell in notebook.cells for output in cell.get("outputs", [])]

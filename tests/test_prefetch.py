@@ -57,9 +57,11 @@ def test_prefetch_reads_exactly_the_requested_number_ahead(ahead: int) -> None:
 
     stream = prefetch(source(), ahead)
     assert [next(stream) for _ in range(5)] == list(range(5))
-    time.sleep(0.05)
-    assert len(read_items) == 5 + ahead
+    while len(read_items) < 5 + ahead:
+        time.sleep(0.001)
+    time.sleep(0.05)  # a chance to read too many
     stream.close()
+    assert len(read_items) == 5 + ahead
 
 
 @pytest.mark.parametrize("ahead", [0, 2])
@@ -118,7 +120,7 @@ def test_closing_early_ends_the_threads_and_closes_the_source(ahead: int) -> Non
 
 def test_stages_overlap() -> None:
     """The two stages wait for each other, so they finish only if they run at the same time."""
-    barrier = threading.Barrier(2, timeout=5)
+    barrier = threading.Barrier(2)
 
     def source() -> Iterator[int]:
         for number in range(5):
@@ -137,7 +139,7 @@ def test_stages_overlap() -> None:
 @pytest.mark.parametrize("last_line", ["", "[1 / 0 for item in stream]"])
 def test_a_stream_that_nobody_closes_ends_with_the_interpreter(last_line: str) -> None:
     """The traceback of a failed comprehension holds the stream until the interpreter exits."""
-    process = subprocess.run([sys.executable, "-c", UNCLOSED + last_line], capture_output=True, text=True, timeout=60)
+    process = subprocess.run([sys.executable, "-c", UNCLOSED + last_line], capture_output=True, text=True)
     assert process.returncode == (1 if last_line else 0)
     assert process.stdout.split() == ["0", "4", "closed"]
     assert process.stderr.splitlines()[-1:] == (["ZeroDivisionError: division by zero"] if last_line else [])

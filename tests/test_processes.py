@@ -16,7 +16,7 @@ from isomer.processes import process_pool
 
 def work(number):
     print("at work", flush=True)
-    time.sleep(600)
+    time.sleep(3600)
 
 if __name__ == "__main__":
     with process_pool(1, "--workers") as pool:
@@ -31,7 +31,7 @@ from isomer.training.config import OptimizerConfig
 class Samples:
     def __getitem__(self, index):
         print("at work", flush=True)
-        time.sleep(600)
+        time.sleep(3600)
 
 if __name__ == "__main__":
     next(iter(build_loader(Samples(), MicroBatches(OptimizerConfig(steps=1, batch=1), 0, 0, 1), 1, pin=False)))
@@ -52,7 +52,7 @@ def work(folder):
         stage.file(folder / "file.png")
         stage.folder(folder / "masks")
         print("at work", flush=True)
-        time.sleep(600)
+        time.sleep(3600)
 
 if __name__ == "__main__":
     with process_pool(1, "--workers") as pool:
@@ -72,7 +72,7 @@ def test_workers_remove_partial_files_after_a_signal(tmp_path: Path, target: str
         assert parent.stdout is not None
         assert parent.stdout.readline() == "at work\n"
         (os.killpg if target == "group" else os.kill)(parent.pid, getattr(signal, name))
-        assert parent.communicate(timeout=20) == ("", None)
+        assert parent.communicate() == ("", None)
     assert [path.name for path in tmp_path.iterdir()] == ["script.py"]
 
 
@@ -84,7 +84,7 @@ def test_workers_exit_when_the_parent_is_killed(tmp_path: Path, script: str) -> 
         assert parent.stdout is not None
         assert parent.stdout.readline() == "at work\n"
         parent.kill()
-        assert parent.communicate(timeout=20) == ("", None)
+        assert parent.communicate() == ("", None)
 
 
 def test_python_exits_without_waiting_for_training_workers(tmp_path: Path) -> None:
@@ -93,6 +93,6 @@ def test_python_exits_without_waiting_for_training_workers(tmp_path: Path) -> No
         LOADER_SCRIPT.replace("    next(", "    batches = (").replace(" 1, pin", " 2, pin") + "    raise RuntimeError\n"
     )
     (tmp_path / "script.py").write_text(script)
-    process = subprocess.run([sys.executable, tmp_path / "script.py"], timeout=60, capture_output=True, text=True)
+    process = subprocess.run([sys.executable, tmp_path / "script.py"], capture_output=True, text=True)
     assert process.returncode == 1
     assert "\nRuntimeError\n" in process.stderr

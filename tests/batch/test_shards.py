@@ -106,7 +106,7 @@ class RandomFlow:
         return np.full((16, 16, 2), fraction * self.diagonal, np.float32)
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(
     seed=st.integers(0, 2**16),
     reach=st.sampled_from([(4, 6), (4, 1), (4, 5), (2, 12), (3, 6), (8, 4), (12, 3), (1, 12)]),
@@ -155,7 +155,6 @@ def test_shards_pair_the_same_frames_as_the_whole_video_for_any_motion_and_cuts(
         assert shard.seam + len(actual) >= (120 if shard.stop is None else shard.stop + 1)
 
 
-@settings(deadline=None)
 @given(frames=st.integers(2, 10**6), max_frames=st.integers(WARM_UP, 10**5))
 def test_shards_cover_the_video_and_have_even_lengths(frames: int, max_frames: int) -> None:
     shards = split(frames, max_frames)

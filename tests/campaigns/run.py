@@ -20,10 +20,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 import abuse
-import cases
 import cv2
 import fuzzing
 import numpy as np
+import properties
 import samples
 import surroundings
 from trial import Outcome, Verdict
@@ -63,7 +63,7 @@ KINDS = {
     "limits": Kind(surroundings.limits, cases=surroundings.LIMIT_CASES),
     "one core": Kind(surroundings.core, cases=surroundings.CORE_CASES),
     "server": Kind(abuse.server, cases=abuse.CASES),
-    "cases": Kind(cases.case, cases=cases.CASES),
+    "properties": Kind(properties.properties, 20),
     "length": Kind(surroundings.length, cases=surroundings.LENGTH_CASES),
 }
 

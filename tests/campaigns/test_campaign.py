@@ -18,7 +18,7 @@ KINDS = ["media", "images", "documents", "manifests", "recipes", "checkpoints", 
 
 def test_every_try_ends_in_the_right_result_or_one_line(tmp_path: Path) -> None:
     command = [sys.executable, Path(__file__).with_name("run.py"), "--share", "0.015", *KINDS]
-    process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=1200, check=False)
+    process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert process.returncode == 0, process.stdout + process.stderr
     tries_by_kind = {
         cells[0]: int(cells[1]) for line in process.stdout.splitlines()[2:] if (cells := line.strip("| ").split(" | "))

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from itertools import product
+
 import naive_metrics as naive
 import numpy as np
 import pytest
@@ -65,14 +67,14 @@ def compute(measure, prediction, annotation):
     return measure.result()
 
 
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=250)
 @given(pairs())
 def test_j_and_f_match_their_definitions(pair):
     assert compute(RegionSimilarity(), *pair).mean == naive.region_similarity(*pair)
     assert compute(BoundaryAccuracy(), *pair).mean == pytest.approx(naive.boundary_accuracy(*pair), abs=1e-12)
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(pairs())
 def test_curves_match_their_definitions(pair):
     f, precision, recall = naive.f_measure(*pair)
@@ -92,14 +94,14 @@ def test_curves_match_their_definitions(pair):
         assert compute(FMeasure(), *pair).adaptive == pytest.approx(f[256], abs=1e-12)
 
 
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=250)
 @given(pairs())
 def test_mae_and_weighted_f_match_their_definitions(pair):
     assert compute(MAE(), *pair) == pytest.approx(naive.mae(*pair), abs=1e-12)
     assert compute(WeightedFMeasure(), *pair) == pytest.approx(naive.weighted_f_measure(*pair), abs=1e-9)
 
 
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=250)
 @given(pairs())
 def test_s_measure_matches_its_definition(pair):
     p, _ = naive.prepare(*pair)
@@ -108,7 +110,7 @@ def test_s_measure_matches_its_definition(pair):
         assert compute(SMeasure(), *pair) == pytest.approx(naive.s_measure(*pair), abs=1e-9, nan_ok=True)
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(pairs())
 def test_measures_are_symmetric_and_in_range(pair):
     prediction, annotation = pair
@@ -128,7 +130,7 @@ def test_measures_are_symmetric_and_in_range(pair):
         assert compute(WeightedFMeasure(), annotation, annotation) == pytest.approx(1)
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(arrays(bool, st.tuples(st.integers(1, 30), st.integers(1, 200))), st.integers(1, 90))
 def test_dilation_matches_a_disk(mask, radius):
     words = bits.pack_above([mask.astype(np.uint8)], [0])
@@ -142,6 +144,17 @@ def test_dilation_matches_a_disk(mask, radius):
     rows, columns = np.mgrid[: mask.shape[0], : mask.shape[1]]
     squared = (rows[..., None] - y) ** 2 + (columns[..., None] - x) ** 2
     np.testing.assert_array_equal(near, (squared <= radius**2).any(axis=-1))
+
+
+@pytest.mark.parametrize("shape", [(1, 64), (40, 128), (70, 70)])
+def test_disks_around_the_corners_are_whole(shape):
+    rows, columns = np.indices(shape)
+    for y, x in product((0, shape[0] - 1), (0, 1, shape[1] - 1)):
+        squared = (rows - y) ** 2 + (columns - x) ** 2
+        words = bits.pack_above([(squared == 0).astype(np.uint8)], [0])
+        for radius in range(1, 70):
+            disk = bits.unpack(bits.dilate_disk(words, radius), shape[1])[0]
+            assert np.array_equal(disk, squared <= radius**2), (y, x, radius)
 
 
 def test_boundary_tolerance_is_8_pixels_at_480p():

@@ -177,7 +177,7 @@ def test_streams_in_several_threads_give_the_same_maps_as_one(
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(120)
+        thread.join()
     assert sorted(probabilities) == [0, 1, 2]
     for maps in probabilities.values():
         np.testing.assert_allclose(maps, reference, atol=1e-5)
@@ -206,7 +206,7 @@ def test_a_fork_is_refused(is_new: bool, segmenter: Segmenter, network: Isomer, 
 
     process = multiprocessing.get_context("fork").Process(target=child)
     process.start()
-    process.join(60)
+    process.join()
     assert process.exitcode == 42
 
 

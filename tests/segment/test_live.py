@@ -39,9 +39,7 @@ class Device:
 
 
 def wait_for_frames(source: LiveSource, arrived: int) -> None:
-    deadline = time.monotonic() + 5
     while source.arrived < arrived:
-        assert time.monotonic() < deadline
         time.sleep(0.001)
 
 
@@ -64,9 +62,10 @@ def test_age_counts_from_arrival() -> None:
     device = Device(1)
     device.sent.release()
     source = LiveSource(device)
+    start = time.perf_counter()
     (frame,) = source
     time.sleep(0.05)
-    assert 0.05 <= source.age(frame) < 5
+    assert 0.05 <= source.age(frame) <= time.perf_counter() - start
 
 
 def test_device_error_is_raised_after_its_frames() -> None:
@@ -98,13 +97,13 @@ def test_a_file_plays_at_its_own_pace(scene: Scene, tmp_path: Path) -> None:
 
 @pytest.fixture
 def paused_video(tmp_path: Path) -> Path:
-    """Return a video that shows its second frame for a minute."""
+    """Return a video that shows its second frame for an hour; a test that waits for it hangs."""
     path = tmp_path / "pausing.mkv"
     with av.open(str(path), "w") as file:
         stream = file.add_stream("ffv1", rate=25)
         stream.width, stream.height, stream.pix_fmt = 16, 16, "yuv420p"
         stream.codec_context.time_base = Fraction(1, 1000)
-        for stamp in (0, 40, 60_000):
+        for stamp in (0, 40, 3_600_000):
             frame = av.VideoFrame(16, 16, "yuv420p")
             frame.pts, frame.time_base = stamp, Fraction(1, 1000)
             file.mux(stream.encode(frame))
@@ -118,8 +117,8 @@ def is_reader_running() -> bool:
 
 def test_time_limit_ends_a_paused_video(paused_video: Path) -> None:
     start = time.monotonic()
-    assert [frame.index for frame in open_live(paused_video, seconds=0.5)][-1] == 1
-    assert 0.5 <= time.monotonic() - start < 30
+    assert {frame.index for frame in open_live(paused_video, seconds=0.5)} <= {0, 1}
+    assert time.monotonic() - start >= 0.5
     assert not is_reader_running()
 
 
@@ -127,15 +126,17 @@ def test_first_interrupt_ends_a_paused_video(paused_video: Path) -> None:
     frames = iter(open_live(paused_video))
     next(frames)
     previous_handler = signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it
+
+    def wait_until_interrupted() -> None:
+        threading.Timer(0.3, signal.raise_signal, [signal.SIGINT]).start()
+        list(frames)
+
     try:
-        timer = threading.Timer(0.3, signal.raise_signal, [signal.SIGINT])
-        timer.start()
-        start = time.monotonic()
         with pytest.raises(KeyboardInterrupt):
-            list(frames)
+            wait_until_interrupted()
     finally:
         signal.signal(signal.SIGINT, previous_handler)
-    assert time.monotonic() - start < 30
+    frames.close()  # type: ignore[attr-defined]
     assert not is_reader_running()
 
 

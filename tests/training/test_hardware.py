@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pickle
-import resource
 import subprocess
 import sys
 from pathlib import Path
@@ -19,6 +18,7 @@ from isomer.training.samples import collate
 
 def test_worker_batches_need_no_shared_memory(config_file: Path) -> None:
     """A limit on the file size simulates a small /dev/shm."""
+    resource = pytest.importorskip("resource", reason="needs limits of processes")
     samples = build_samples(load_config(config_file))
     batch = collate([samples[0], samples[1]])
     copy = pickle.loads(pickle.dumps(batch))
@@ -40,7 +40,6 @@ def test_worker_batches_need_no_shared_memory(config_file: Path) -> None:
         [sys.executable, config_file.parent / "load.py"],
         capture_output=True,
         text=True,
-        timeout=300,
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (20_000, 20_000)),
     )
     assert process.stdout == "8\n", process.stderr

@@ -3,7 +3,6 @@ from __future__ import annotations
 import json
 import os
 import platform
-import resource
 import shutil
 import signal
 import subprocess
@@ -249,6 +248,7 @@ def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch
 
 
 def test_full_disk_keeps_the_earlier_checkpoint(config_file: Path) -> None:
+    resource = pytest.importorskip("resource", reason="needs limits of processes")
     config = load_config(config_file, ["optimizer.schedule=constant", "optimizer.steps=1"])
     assert train(config)
     before = (config.output / "last.pt").read_bytes()
@@ -402,7 +402,7 @@ def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_pat
     isomer = str(Path(sys.executable).with_name("isomer"))
     command = [*launch, isomer, "train", str(config_file), *options, "hardware.devices=2"]
     environment = os.environ | {"OMP_NUM_THREADS": "1"}
-    result = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=240)
+    result = subprocess.run(command, env=environment, capture_output=True, text=True)
     assert result.returncode == 0, result.stderr
     shared, single = read_scalars(tmp_path / "run"), read_scalars(single_config.output)
     assert shared.keys() == single.keys() == {1, 2, 3, 4}

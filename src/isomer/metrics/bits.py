@@ -72,7 +72,8 @@ def dilate_disk(masks: Words, radius: int) -> Words:
     reach = 0
     for half_width, offsets in _disk_rows(radius):
         while reach < half_width:
-            step = min(half_width - reach, 2 * reach + 1, _WORD - 1)
+            # A longer step would leave a gap beside a pixel whose run is cut off by an end of the array.
+            step = min(half_width - reach, reach + 1, _WORD - 1)
             rows = _shift_and_merge(rows, step)
             reach += step
         for offset in offsets:
