@@ -366,3 +366,16 @@ def test_label_studio_reads_its_tasks(tmp_path: Path) -> None:
             for region in prediction["result"]:
                 image = np.reshape(decode_brush(region["value"]["rle"]), (HEIGHT, WIDTH, 4))
                 assert np.array_equal(image[..., 3] > 0, scene(index) == int(region["value"]["brushlabels"][0]))
+
+
+@pytest.mark.parametrize("format_name", ["cutout-gif", "cutout-webp"])
+def test_animated_cutouts_are_transparent_and_leave_no_trail(tmp_path: Path, format_name: str) -> None:
+    with Image.open(write_scene(tmp_path, format_name, fps=5)) as image:
+        assert (image.n_frames, image.info["loop"]) == (COUNT, 0)
+        milliseconds = 0
+        for index in range(COUNT):
+            image.seek(index)
+            alpha = np.asarray(image.convert("RGBA").resize((WIDTH, HEIGHT)))[..., 3]
+            assert np.mean((alpha > 127) != (scene(index) != 0)) < 0.01
+            milliseconds += image.info["duration"]
+    assert milliseconds == pytest.approx(200 * COUNT, abs=10)

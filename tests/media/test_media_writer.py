@@ -74,6 +74,8 @@ def test_the_names_of_outputs_come_from_the_input(clip: Path, tmp_path: Path) ->
         "masks": "clip_masks",
         "probabilities": "clip_probabilities",
         "cutout": "clip_cutout.webm",
+        "cutout-webp": "clip_cutout.webp",
+        "cutout-gif": "clip_cutout.gif",
         "cutouts": "clip_cutouts",
         "prores": "clip_cutout.mov",
         "cutouts16": "clip_cutouts16",

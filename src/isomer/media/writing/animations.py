@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 
@@ -14,8 +15,6 @@ from av.filter import Graph
 from isomer.media.frame import Frame, Pixels
 from isomer.media.writing.video import Encoding, VideoWriter
 
-_LONGER_SIDE = 480  # pixels
-_INTERVAL = 0.1  # seconds
 _WEBP = Encoding(
     "libwebp",  # image by image; libwebp_anim would hold the whole animation in memory
     "bgra",
@@ -26,24 +25,28 @@ _WEBP = Encoding(
     muxer_options={"loop": "0"},
 )
 _GIF = Encoding("gif", "rgb24", {}, (".gif",), time_base=Fraction(1, 100), stores_pixel_aspect=False)
+# With single images, FFmpeg blends each into those before, and a transparent object leaves a trail.
+_TRANSPARENT_WEBP = replace(_WEBP, codec="libwebp_anim", options={"quality": "75", "compression_level": "2"})
 
 
 class _AnimationWriter(VideoWriter):
-    """Writes an animated image that loops, with at most 480 pixels on the longer side and 10 frames per second."""
+    """Writes an animated image that loops."""
 
+    _longer_side = 480  # maximum in pixels
+    _min_interval = 0.1  # between images, in seconds
     _next_time = 0.0  # earliest time of the next image, in seconds
 
     def write(self, frame: Frame, render: Callable[[], Pixels]) -> None:
         """Add a frame, unless it follows the last one too soon; see `FrameWriter.write`."""
         if frame.time >= self._next_time - 1e-6:
-            self._next_time = max(self._next_time + _INTERVAL, frame.time)
+            self._next_time = max(self._next_time + self._min_interval, frame.time)
             super().write(frame, render)
         else:
             self._extend(frame)
 
     def _frame_size(self) -> tuple[int, int]:
         size = super()._frame_size()
-        scale = min(1.0, _LONGER_SIDE / max(size))
+        scale = min(1.0, self._longer_side / max(size))
         width, height = (max(2, round(side * scale / 2) * 2) for side in size)
         return width, height
 
@@ -77,8 +80,25 @@ class _GIFWriter(_AnimationWriter):
             super()._encode(None)
 
 
+class _CutoutWriter(_AnimationWriter):
+    """Writes an animated cutout, which is larger and smoother than a preview."""
+
+    _longer_side = 720
+    _min_interval = 1 / 30
+
+
+class _GIFCutoutWriter(_CutoutWriter, _GIFWriter):
+    """Writes an animated cutout as GIF, whose pixels are opaque or transparent."""
+
+
 open_webp = partial(_AnimationWriter, encoding=_WEBP)
 """Open an animated WebP."""
 
 open_gif = partial(_GIFWriter, encoding=_GIF)
 """Open an animated GIF."""
+
+open_transparent_webp = partial(_CutoutWriter, encoding=_TRANSPARENT_WEBP)
+"""Open an animated WebP with alpha."""
+
+open_transparent_gif = partial(_GIFCutoutWriter, encoding=replace(_GIF, pixel_format="bgra"))
+"""Open an animated GIF with transparent pixels."""

@@ -20,7 +20,7 @@ from isomer.media.annotations.prompts import PromptWriter
 from isomer.media.frame import Source
 from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
 from isomer.media.segmented_frame import SegmentedFrame
-from isomer.media.writing.animations import open_gif, open_webp
+from isomer.media.writing.animations import open_gif, open_transparent_gif, open_transparent_webp, open_webp
 from isomer.media.writing.background import BUILT_IN_BACKGROUNDS, Background, TransparentBackground
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.image_folders import (
@@ -119,6 +119,15 @@ OUTPUT_FORMATS = {
     ),
     "cutout": OutputFormat(
         render_cutout, open_vp9, "_cutout.webm", "VP9 video of the object with a transparent background"
+    ),
+    "cutout-webp": OutputFormat(
+        render_cutout,
+        open_transparent_webp,
+        "_cutout.webp",
+        "animated WebP of the object, transparent, at most 720 pixels and 30 fps",
+    ),
+    "cutout-gif": OutputFormat(
+        render_cutout, open_transparent_gif, "_cutout.gif", "the same as a GIF, with hard edges"
     ),
     "cutouts": OutputFormat(
         render_cutout, open_png_folder, "_cutouts", "folder of RGBA PNGs of the object, with straight alpha"
