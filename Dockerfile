@@ -4,6 +4,7 @@ FROM python:3.13-slim
 WORKDIR /isomer
 COPY pyproject.toml README.md LICENSE ./
 COPY LICENSES LICENSES
+COPY configs configs
 COPY src src
 ENV PIP_NO_CACHE_DIR=1
 RUN python3 -m venv .venv && .venv/bin/pip install ".[serve,cluster]"

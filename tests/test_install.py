@@ -179,7 +179,7 @@ def test_dockerfile_copies_the_required_files() -> None:
     assert arguments_by_step["FROM"].split(":")[1].removesuffix("-slim") in " ".join(read_project()["classifiers"])
     copied = {source for name, rest in steps if name == "COPY" for source in rest.split()[:-1]}
     assert all((ROOT / source).exists() for source in copied)
-    required = {"pyproject.toml", "src", read_project()["readme"], *read_project()["license-files"]}
+    required = {"pyproject.toml", "src", "configs", read_project()["readme"], *read_project()["license-files"]}
     assert {path.split("/")[0] for path in required} == copied
 
 

@@ -81,6 +81,7 @@ def warns(text: str) -> pytest.WarningsRecorder:
     return pytest.warns(DeprecationWarning, match=text)
 
 
+@pytest.mark.filterwarnings("ignore:garden.borders:DeprecationWarning")
 def test_old_module_names_import_the_new_modules(garden: ModuleType) -> None:
     with warns(r"garden\.borders\.herbs: deprecated; use garden\.beds\.plants") as warnings:
         import garden.borders.herbs as herbs  # type: ignore[import-not-found]
@@ -91,6 +92,7 @@ def test_old_module_names_import_the_new_modules(garden: ModuleType) -> None:
         import garden.borders.plants  # type: ignore[import-not-found]
 
 
+@pytest.mark.filterwarnings("ignore:garden.borders:DeprecationWarning")
 def test_old_modules_run_as_programs(garden: ModuleType) -> None:
     with warns(r"garden\.borders\.herbs: deprecated"):
         assert run_module("garden.borders.herbs")["WATER"] == 3

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import sys
 from collections.abc import Iterable
@@ -113,3 +114,8 @@ def brief(message: object) -> str:
     """Return a message of another library on one line, with at most 200 characters."""
     text = " ".join(str(message).split())
     return text if len(text) <= 200 else f"{text[:200]}..."
+
+
+def printable(text: str) -> str:
+    """Return a name with escapes for control characters and undecodable bytes, which terminals and files misread."""
+    return re.sub(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]", lambda match: ascii(match[0])[1:-1], text)

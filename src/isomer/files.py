@@ -323,3 +323,9 @@ def decode_text(data: bytes) -> str:
     if b"\0" in data[:2]:  # UTF-16 without a byte order mark
         return data.decode("utf-16-be" if data[:1] == b"\0" else "utf-16-le")
     return data.decode("utf-8-sig")
+
+
+def unquote(line: str) -> str:
+    """Return a line of a list without the blanks and quotes around it, which file managers add to copied paths."""
+    line = line.strip()
+    return line[1:-1] if len(line) > 1 and line[0] == line[-1] and line[0] in "\"'" else line

@@ -17,7 +17,7 @@ from typing import NoReturn
 
 import cv2
 
-from isomer.errors import ArgumentError
+from isomer.errors import ArgumentError, reason
 
 _SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
 _GRACE = 2.0  # seconds in which a worker can remove partial files
@@ -26,14 +26,8 @@ _GRACE = 2.0  # seconds in which a worker can remove partial files
 @contextmanager
 def process_pool(workers: int, name: str) -> Iterator[ProcessPoolExecutor]:
     """Yield a pool of processes with one OpenCV thread each; an error in the context cancels waiting tasks."""
-    # "spawn", because OpenCV's threads do not survive a fork.
-    context = multiprocessing.get_context("spawn")
-    receiver, sender = context.Pipe(duplex=False)
-    with (
-        receiver,
-        sender,
-        ProcessPoolExecutor(workers, context, initializer=_start_worker, initargs=(receiver,)) as pool,
-    ):
+    receiver, sender = multiprocessing.Pipe(duplex=False)
+    with receiver, sender, _create_pool(workers, name, receiver) as pool:
         try:
             yield pool
         except (BrokenProcessPool, SystemExit) as error:
@@ -42,6 +36,14 @@ def process_pool(workers: int, name: str) -> Iterator[ProcessPoolExecutor]:
             pool.shutdown(wait=False, cancel_futures=True)
             sender.close()  # which ends the workers at once
             raise
+
+
+def _create_pool(workers: int, name: str, parent: Connection) -> ProcessPoolExecutor:
+    context = multiprocessing.get_context("spawn")  # OpenCV's threads do not survive a fork
+    try:
+        return ProcessPoolExecutor(workers, context, initializer=_start_worker, initargs=(parent,))
+    except (OSError, NotImplementedError) as error:  # no semaphores, as without /dev/shm
+        raise ArgumentError(name, workers, f"cannot start processes here ({reason(error)}); use 1") from error
 
 
 def exit_with_parent(parent: Connection, grace: float = 0) -> None:

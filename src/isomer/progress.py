@@ -7,6 +7,8 @@ import time
 
 from tqdm import tqdm
 
+from isomer.errors import printable
+
 LINE_INTERVAL = 10  # seconds between two lines
 
 
@@ -48,7 +50,7 @@ class Progress:
     def write(self, line: str) -> None:
         """Print a line, above the bar if there is one."""
         if sys.stderr is not None:
-            self._bar.write(f"isomer: {line}", file=sys.stderr)
+            self._bar.write(f"isomer: {printable(line)}", file=sys.stderr)
 
     def __enter__(self) -> Progress:
         return self

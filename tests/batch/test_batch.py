@@ -159,7 +159,7 @@ def test_patterns_and_lists_keep_the_folder_structure(tree: Path) -> None:
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
 def test_list_files_are_read_in_utf8_and_utf16(tree: Path, encoding: str) -> None:
-    (tree / "list.txt").write_bytes("in/sub/b.MOV\r\nin/sub/c.webm\r\n".encode(encoding))
+    (tree / "list.txt").write_bytes('"in/sub/b.MOV"\r\nin/sub/c.webm\r\n'.encode(encoding))
     assert [video.path.name for video in find_videos([tree / "list.txt"], tree / "out")] == ["b.MOV", "c.webm"]
 
 

@@ -502,7 +502,7 @@ def test_saved_tables_contain_the_protocol_and_every_score(two_methods, tmp_path
     result = evaluate_zvos(*two_methods, measures=["J", "F", "S"])
     for suffix in ("csv", "json", "tex"):
         save(result, tmp_path / "out" / f"table.{suffix}")
-    rows = list(csv.DictReader((tmp_path / "out" / "table.csv").open()))
+    rows = list(csv.DictReader((tmp_path / "out" / "table.csv").read_text().splitlines()))
     assert [(row["method"], row["sequence"]) for row in rows] == [
         (method, sequence) for method in ("ours", "perfect_one") for sequence in ("bear", "car", "mean")
     ]
@@ -595,3 +595,12 @@ def test_command_imports_no_heavy_packages():
     code = "import sys, isomer.cli.evaluate; print({'numpy', 'cv2', 'torch'} & set(sys.modules))"
     process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert process.stdout.strip() == "set()"
+
+
+def test_unusual_names_are_scored_and_stay_text(tmp_path):
+    for folder, name in ((folder, name) for folder in ("gt", "[1] a") for name in ("@dog", "#7", "=1+1", "@eaDir")):
+        _write(tmp_path / folder / name / "0.png", _disk(20))
+    save(evaluate_zvos(tmp_path / "[1] a", tmp_path / "gt", "all-frames"), tmp_path / "t.csv", tmp_path / "t.tex")
+    rows = csv.DictReader((tmp_path / "t.csv").read_text().splitlines())
+    assert {row["sequence"] for row in rows} == {"'@dog", "#7", "'=1+1", "mean"}
+    assert "\n{[}1] a & 100.0" in (tmp_path / "t.tex").read_text()

@@ -72,7 +72,8 @@ def test_predict_writes_one_gray_map_per_frame_and_resumes(tmp_path: Path) -> No
 
     (out / "dog" / "00001.png").write_bytes((out / "dog" / "00001.png").read_bytes()[:40])  # half a file
     segmenter.frames = 0
-    assert predict() == [True, False]
+    with pytest.warns(UserWarning, match="contains other images"):
+        assert predict() == [True, False]
     assert segmenter.frames == 3
     assert (cv2.imread(str(out / "dog" / "00001.png"), cv2.IMREAD_UNCHANGED) == 40).all()
     assert predict() == [True, True]

@@ -52,6 +52,7 @@ def test_masks_are_the_maps_at_the_threshold(clip: Path, weights: Path, tmp_path
         np.testing.assert_array_equal(read_gray(masks / f"{result.name}.png"), expected)
 
 
+@pytest.mark.filterwarnings("ignore:.*no object found")
 def test_composites_have_the_background_and_keep_the_audio(weights: Path, tmp_path: Path) -> None:
     with av.open(str(tmp_path / "clip.mp4"), "w") as file:
         video, audio_stream = file.add_stream("libx264", rate=25), file.add_stream("aac", rate=16_000, layout="mono")

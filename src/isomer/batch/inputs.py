@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.files import decode_text, local_path, suggest_file
+from isomer.files import decode_text, local_path, suggest_file, unquote
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.detection import is_video
 from isomer.media.images.files import IMAGE_SUFFIXES
@@ -94,7 +94,7 @@ def _lines(path: Path) -> list[Path]:
         lines = decode_text(path.read_bytes()).splitlines()
     except (OSError, UnicodeDecodeError) as error:
         raise InputError(f"{path}: cannot be read; give a text file with one video per line") from error
-    return [path.parent.absolute() / line.strip() for line in lines if line.strip()]
+    return [path.parent.absolute() / unquote(line) for line in lines if unquote(line)]
 
 
 def _search(folder: Path, output: Path) -> list[Path]:

@@ -18,6 +18,7 @@ from isomer.batch.options import BatchOptions, Resources
 from isomer.batch.task_queue import TaskQueue
 from isomer.batch.worker import BatchWorker, Task
 from isomer.errors import ArgumentError, InputError
+from isomer.runtime.machine import usable_cores
 
 _OBJECT_STORE = 80 * 2**20  # bytes; near the minimum of Ray, because only paths and counts are sent
 _log = logging.getLogger(__name__)
@@ -28,7 +29,8 @@ def start_workers(settings: BatchOptions, resources: Resources) -> Iterator[Call
     """Start Ray on this machine, or join a cluster; yield a function that runs all tasks of a queue."""
     os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
     if resources.address is None and "ray" not in sys.modules:
-        # Ray listens on every interface and runs all code that it receives, so a secret token is needed.
+        # Ray runs all code that it receives. Without clusters, despite the name also on Linux, its address is loopback.
+        os.environ.setdefault("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER", "0")
         os.environ.setdefault("RAY_AUTH_MODE", "token")
         os.environ.setdefault("RAY_AUTH_TOKEN", secrets.token_hex(32))
     import ray
@@ -36,10 +38,12 @@ def start_workers(settings: BatchOptions, resources: Resources) -> Iterator[Call
     if resources.address is None:
         options: dict[str, Any] = {
             "address": "local",
-            "num_cpus": max(os.cpu_count() or 1, (resources.workers or 1) * resources.cpus),
+            "num_cpus": max(usable_cores(), (resources.workers or 1) * resources.cpus),
             "include_dashboard": False,
             "object_store_memory": _OBJECT_STORE,
         }
+        if sys.platform == "darwin":  # Ray counts Apple's GPU, which would allow one worker only
+            options["num_gpus"] = 0
     else:
         options = {"address": resources.address}
     try:

@@ -58,13 +58,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Evaluate, print the scores and save the files."""
-    import os
-
     from isomer.datasets.masks import MaskValues
     from isomer.errors import require
     from isomer.evaluate import MEASURES, evaluate_vsod, evaluate_zvos
     from isomer.evaluate.plots import save_plots
     from isomer.evaluate.tables import check_formats, format_table, save
+    from isomer.runtime.machine import usable_cores
 
     check_formats(arguments.save)
     if arguments.plots:
@@ -81,7 +80,7 @@ def run(arguments: argparse.Namespace) -> int:
         arguments.ground_truth,
         sequences=arguments.sequences,
         missing=arguments.missing,
-        workers=(os.cpu_count() or 1) if arguments.workers is None else arguments.workers,
+        workers=usable_cores() if arguments.workers is None else arguments.workers,
         max_pixels=max_pixels_of(arguments),
         values=MaskValues.parse(arguments.background, arguments.unknown),
         **others,

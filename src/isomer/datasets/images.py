@@ -9,8 +9,11 @@ from isomer.errors import InputError, reason
 from isomer.media.images.files import IMAGE_SUFFIXES
 from isomer.media.reading.folder import natural_order
 
-# Beginnings of hidden files and folders, and of what a Synology NAS, its trash and macOS' zip files contain.
-_IGNORED = (".", "@", "#", "__MACOSX")
+# Folders of the NAS of Synology and QNAP, and of macOS' zip files. Users' own names can begin with @ or # too.
+_SYSTEM_FOLDERS = {
+    *("@eaDir", "@tmp", "@sharebin", "#recycle", "#snapshot"),
+    *("@Recycle", "@Recently-Snapshot", "@Transcode", "@__thumb", "__MACOSX"),
+}
 
 
 def list_images(folder: Path) -> list[Path]:
@@ -46,7 +49,9 @@ def _list(folder: Path, *, is_folder: bool) -> list[Path]:
     try:
         with os.scandir(folder) as entries:
             names = [
-                entry.name for entry in entries if entry.is_dir() == is_folder and not entry.name.startswith(_IGNORED)
+                entry.name
+                for entry in entries
+                if entry.is_dir() == is_folder and not entry.name.startswith(".") and entry.name not in _SYSTEM_FOLDERS
             ]
     except OSError as error:
         raise InputError(f"{folder}: cannot be read ({reason(error)}); check the path") from error

@@ -7,7 +7,7 @@ from pathlib import Path, PurePosixPath
 from typing import TypeVar
 
 from isomer.errors import InputError, reason, suggestion
-from isomer.files import decode_text
+from isomer.files import decode_text, unquote
 from isomer.media.images.files import IMAGE_SUFFIXES
 
 DAVIS16_VAL = (
@@ -61,7 +61,7 @@ def read_split(path: str | Path) -> list[str]:
         lines = decode_text(Path(path).read_bytes()).splitlines()
     except (OSError, UnicodeDecodeError) as error:
         raise InputError(f"{path}: cannot be read as text ({reason(error)}); give a list of sequences") from error
-    names = list(dict.fromkeys(_sequence_name(line.strip()) for line in lines if line.strip()))
+    names = list(dict.fromkeys(_sequence_name(unquote(line)) for line in lines if unquote(line)))
     if not names:
         raise InputError(f"{path}: contains no names; give a list of sequences")
     return names

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from isomer.errors import InputError
+from isomer.errors import InputError, printable
 from isomer.evaluate.results import Evaluation, MethodResult
 from isomer.files import FileTransaction, report_write_errors
 
@@ -44,7 +44,7 @@ def format_table(evaluation: Evaluation, sequences: bool = True) -> str:
     if not sequences or len(evaluation.methods) > 1:
         rows = [(name, *_cells(result.mean, columns)) for name, result in evaluation.methods.items()]
         lines += ["", *_align(("method", *columns), rows)]
-    lines += [""] * bool(evaluation.notes) + [f"note: {note}" for note in evaluation.notes]
+    lines += [""] * bool(evaluation.notes) + [f"note: {printable(note)}" for note in evaluation.notes]
     return "\n".join(lines)
 
 
@@ -79,8 +79,14 @@ def to_csv(evaluation: Evaluation) -> str:
     for method, result in evaluation.methods.items():
         for name, frames, scores in _rows(result):
             cells = ["" if math.isnan(scores[column]) else repr(scores[column]) for column in columns]
-            writer.writerow((protocol, method, name, frames, *cells))
+            writer.writerow((*map(_csv_text, (protocol, method, name)), frames, *cells))
     return out.getvalue()
+
+
+def _csv_text(name: str) -> str:
+    """Return a name as a cell that a spreadsheet does not take for a formula."""
+    name = printable(name)
+    return f"'{name}" if name.lstrip().startswith(("=", "+", "-", "@")) else name
 
 
 def to_json(evaluation: Evaluation) -> str:
@@ -101,7 +107,7 @@ def to_latex(evaluation: Evaluation) -> str:
     best = {column: _best(evaluation, column) for column in columns}
     lines = [
         f"% protocol {evaluation.protocol.describe()}",
-        *(f"% note: {note}" for note in evaluation.notes),
+        *(f"% note: {printable(note)}" for note in evaluation.notes),
         rf"\begin{{tabular}}{{l{'c' * len(columns)}}}",
         r"\hline",
         rf"{header} \\",
@@ -166,6 +172,7 @@ def _best(evaluation: Evaluation, column: str) -> str:
 
 
 def _align(header: tuple[str, ...], rows: list[tuple[str, ...]]) -> list[str]:
+    header, *rows = [tuple(map(printable, row)) for row in (header, *rows)]
     widths = [max(map(len, column)) for column in zip(header, *rows, strict=True)]
     return [
         "  ".join(
@@ -185,4 +192,6 @@ def _latex_column(column: str) -> str:
 
 def _escape(text: str) -> str:
     special = {"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"}
-    return "".join(special.get(char, rf"\{char}" if char in "&%$#_{}" else char) for char in text)
+    special |= {"<": r"\textless{}", ">": r"\textgreater{}", "|": r"\textbar{}"}
+    special |= {"[": "{[}", "*": "{*}"}  # the end of the row before would take them for its arguments
+    return "".join(special.get(char, rf"\{char}" if char in "&%$#_{}" else char) for char in printable(text))
