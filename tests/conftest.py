@@ -118,3 +118,10 @@ def images(scene: Scene) -> list[np.ndarray]:
 def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep the regions outside the main object, because random networks find regions everywhere."""
     monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", lambda predictions: predictions)
+
+
+@pytest.fixture
+def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
+    for name in ("probability_to_uint8", "probability_from_uint8"):
+        monkeypatch.setattr(f"isomer.segment.segmenter.{name}", lambda values: values)

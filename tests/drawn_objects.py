@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media import SegmentedFrame
+from isomer.runtime import Backend
 
 WIDTH, HEIGHT = 320, 192
 RED, BLUE = (200, 30, 40), (30, 60, 200)
@@ -51,7 +52,7 @@ def render_boxes(
         yield SegmentedFrame(index, image, index / 24, f"{index:05d}", probability=probability), labels
 
 
-class ColorBackend:
+class ColorBackend(Backend):
     """A backend that segments what is not gray."""
 
     stride, workers = 32, 1

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from isomer.flow import FlowEstimator
     from isomer.masks import Window
     from isomer.model.network import Isomer
+    from isomer.runtime.backend import Backend
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
 PRECISIONS = ("int8", "float")
@@ -119,10 +120,11 @@ class SegmenterOptions(OptionGroup):
         unit=" pixels",
         default_text=_preset_text("size"),
     )
-    backend: str = option(
+    backend: str | Backend = option(  # noqa: RUF009
         "auto",
         "inference backend: openvino, onnx, torch, or auto for the fastest",
         choices=BACKENDS,
+        python_type="a Backend that runs the main network",
         metavar="B",
     )
     device: str = option("auto", "PyTorch device: auto, cpu, cuda, cuda:1 or mps", metavar="D")

@@ -11,6 +11,7 @@ from functools import partial
 from threading import Lock
 from typing import IO, Generic, TypeVar
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 
@@ -74,7 +75,7 @@ def _discard(file: IO[bytes]) -> None:
 
 def probability_to_uint8(probability: NDArray[np.float32]) -> NDArray[np.uint8]:
     """Return a probability map times 255, as it is stored."""
-    return np.rint(probability * 255).astype(np.uint8)
+    return np.asarray(cv2.convertScaleAbs(probability, alpha=255), np.uint8)  # rounds, in one pass
 
 
 def probability_from_uint8(values: NDArray[np.uint8]) -> NDArray[np.float32]:

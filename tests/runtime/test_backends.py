@@ -161,6 +161,7 @@ def test_segmenters_match_in_both_backends(weights: Path, images: list[Image]) -
     assert region_similarity(*maps) >= 0.995
 
 
+@pytest.mark.usefixtures("unrounded")
 def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: list[Image]) -> None:
     """The segmenter has started frames whose results are never read."""
     pytest.importorskip("openvino")

@@ -37,6 +37,7 @@ def no_threads() -> bool:
 
 
 @pytest.mark.usefixtures("every_region")
+@pytest.mark.usefixtures("unrounded")
 def test_maps_equal_the_output_of_the_network(network: Isomer, images: list[Image]) -> None:
     """The reference processes each frame alone, resized by PyTorch and normalized in the test."""
     results = list(segmenter(network, key_interval=1, smoothing=0, edges="map")(images))
@@ -57,6 +58,7 @@ def test_maps_equal_the_output_of_the_network(network: Isomer, images: list[Imag
 
 
 @pytest.mark.parametrize(("batch", "ahead"), [(1, 0), (5, 2), (5, 0), (32, 1)])
+@pytest.mark.usefixtures("unrounded")
 def test_batch_size_and_prefetching_do_not_change_the_maps(
     network: Isomer, images: list[Image], batch: int, ahead: int
 ) -> None:
@@ -69,6 +71,7 @@ def test_batch_size_and_prefetching_do_not_change_the_maps(
 
 @pytest.mark.usefixtures("every_region")
 @pytest.mark.parametrize("views", [2, 4])
+@pytest.mark.usefixtures("unrounded")
 def test_views_are_averaged(network: Isomer, images: list[Image], views: int) -> None:
     """The reference runs the network on each image and flow; mirroring negates the flow in x."""
     results = list(segmenter(network, views=views, batch=2, key_interval=1, smoothing=0, edges="map")(images))
@@ -172,6 +175,7 @@ def test_network_size_keeps_area_and_aspect(frame: tuple[int, int], size: int, e
 
 
 @pytest.mark.usefixtures("every_region")
+@pytest.mark.usefixtures("unrounded")
 def test_two_passes_equal_one_if_the_second_changes_nothing(
     network: Isomer, images: list[Image], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -49,8 +49,9 @@ class BatchOptions(VideoOptions):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        for name in ("model", "flow"):
-            if not isinstance(value := getattr(self.preset_values, name), (str, Path)):
+        preset = self.preset_values
+        for name, value in {"model": preset.model, "flow": preset.flow, "backend": self.backend}.items():
+            if not isinstance(value, (str, Path)):
                 raise ArgumentError(name, type(value).__name__, "must be a name or a path in a batch")
         for name in self.formats:
             if name not in OUTPUT_FORMATS:

@@ -17,6 +17,11 @@ from isomer.media.images.resize import downscale
 _MIN_SIDE = 512  # pixels of the short side that the optical flow needs, with some to spare
 
 
+def takes_small_frames(flow: object) -> bool:
+    """Return whether a flow estimator, or that of a name, shrinks its frames anyway; those of users may not."""
+    return isinstance(flow, str) or bool(getattr(flow, "takes_small_frames", False))
+
+
 class FrameParking:
     """Exchanges the images of frames for smaller ones, and returns them in the same order.
 

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import partial
 from itertools import starmap
 from operator import itemgetter
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
+
+import numpy as np
+from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.flow import Flow, FlowEstimator, create_flow
@@ -25,7 +28,7 @@ from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
 from isomer.prefetch import Stages
-from isomer.runtime import create_backend
+from isomer.runtime import Backend, create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
@@ -37,12 +40,36 @@ from isomer.segment.inference import BatchRunner
 from isomer.segment.key_frames import KeyFrame, Prediction, group_by_key_frame, interpolate_frames
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
-from isomer.segment.parking import FrameParking
+from isomer.segment.parking import FrameParking, takes_small_frames
 from isomer.segment.smoothing import add_neighbors, smooth
+from isomer.spool import probability_from_uint8, probability_to_uint8
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
     from isomer.segment.frames import AnyFrame, Frames
+
+_Item = TypeVar("_Item")
+_Converted = TypeVar("_Converted")
+
+
+class FrameMaps(NamedTuple):
+    """Probability maps of a frame times 255, uint8 [h, w] of any size. All outputs are made of these 8 bits.
+
+    Attributes:
+        frame: The frame.
+        values: Map of all objects, if bystanders were requested; otherwise `main_values`.
+        main_values: Map without bystanders.
+        flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
+    """
+
+    frame: Frame
+    values: NDArray[np.uint8]
+    main_values: NDArray[np.uint8]
+    flow: Flow | None
+
+    def to_prediction(self) -> Prediction:
+        """Return `values` as probabilities."""
+        return Prediction(self.frame, probability_from_uint8(self.values), self.flow)
 
 
 @document_options(SegmenterOptions)
@@ -65,7 +92,7 @@ class Segmenter:
         *,
         quality: str = SegmenterOptions.quality,
         size: int | None = SegmenterOptions.size,
-        backend: str = SegmenterOptions.backend,
+        backend: str | Backend = SegmenterOptions.backend,
         device: str = SegmenterOptions.device,
         flow: str | FlowEstimator | None = SegmenterOptions.flow,
         max_step: int = SegmenterOptions.max_step,
@@ -83,7 +110,11 @@ class Segmenter:
         options = SegmenterOptions.from_dict(locals())
         check_process()
         preset = options.preset_values
-        self._backend = create_backend(preset.model, backend, device, usable_cores() if ahead else 1, preset.precision)
+        threads = usable_cores() if ahead else 1
+        if isinstance(backend, str):
+            self._backend = create_backend(preset.model, backend, device, threads, preset.precision)
+        else:  # it runs the main network only
+            self._backend, backend = backend, "auto"
         estimator = create_flow(preset.flow) if isinstance(preset.flow, str) else preset.flow
         self._inputs = InputBuilder(estimator, preset, self._backend.stride, max_step)
         self._runner = BatchRunner(self._backend, batch, preset.views)
@@ -114,20 +145,27 @@ class Segmenter:
             get_options(VideoOptions)["threshold"].check("object_threshold", object_threshold)
         return self._segment(self._open_passes(frames), object_threshold)
 
-    def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
-        """Yield the probability maps of a video before they are resized to the frames.
+    def predict_stored_maps(
+        self, frames: Frames, *, flow: bool = True, bystanders: bool = True
+    ) -> Generator[FrameMaps, None, None]:
+        """Yield the maps of a video as `isomer.results.Results` stores them.
 
         Args:
             frames: Frames as for a call of the segmenter.
             flow: Whether to estimate the flow to the frame before.
+            bystanders: Whether to refine the map of all objects too.
         """
         check_process()
-        return self._predict(self._open_passes(frames), needs_flow=flow)
+        return self._predict(self._open_passes(frames), flow, bystanders)
+
+    def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
+        """Yield the probability maps of all objects before they are resized; see `predict_stored_maps`."""
+        return _convert(FrameMaps.to_prediction, self.predict_stored_maps(frames, flow=flow))
 
     def predict(self, frames: Frames) -> Generator[tuple[Frame, Probability], None, None]:
         """Yield (frame, probability map); deprecated, a call of the segmenter returns both."""
         warnings.warn("Segmenter.predict: deprecated; use segmenter(frames)", DeprecationWarning, stacklevel=2)
-        return _to_pairs(self(frames))
+        return _convert(lambda frame: (frame, frame.probability), self(frames))
 
     def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
         """Yield the network input of each key frame, without running the network."""
@@ -161,7 +199,8 @@ class Segmenter:
         self, passes: list[Iterator[Frame]], object_threshold: float | None
     ) -> Generator[SegmentedFrame, None, None]:
         needs_flow = object_threshold is not None or self._edges == "matte"
-        with closing(self._predict(passes, needs_flow, object_threshold is None)) as predictions:
+        with closing(self._predict(passes, needs_flow, bystanders=object_threshold is not None)) as maps:
+            predictions = map(FrameMaps.to_prediction, maps)
             segmented = refine_edges(upsample_predictions(predictions), self._edges, self._window)
             if object_threshold is None:
                 yield from map(itemgetter(0), segmented)
@@ -169,8 +208,8 @@ class Segmenter:
                 yield from track_stream(segmented, object_threshold)
 
     def _predict(
-        self, passes: list[Iterator[Frame]], needs_flow: bool, main_only: bool = False
-    ) -> Generator[Prediction, None, None]:
+        self, passes: list[Iterator[Frame]], needs_flow: bool, bystanders: bool
+    ) -> Generator[FrameMaps, None, None]:
         frames = passes[0]
         first = next(frames)
         is_large = first.image.size > 3 * LARGE_FRAME  # then only reading works ahead
@@ -178,7 +217,7 @@ class Segmenter:
             frames, parking = chain_frames([first], frames), None
             del first
             # SAM 2 and the estimators of users read the frames that wait at full size.
-            if is_large and len(passes) == 1 and isinstance(self._preset.flow, str):
+            if is_large and len(passes) == 1 and takes_small_frames(self._preset.flow):
                 parking = stages.enter_context(closing(FrameParking(self._preset.size)))
                 frames = map(parking.park, frames)
             frames = stages.prefetch(frames, min(self._ahead, 1) if is_large else self._ahead)
@@ -194,19 +233,27 @@ class Segmenter:
                 third_pass = first_pass.prepare_third_pass(passes[1]) if len(passes) == 3 else None
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
                 maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
-                maps = third_pass.redraw(maps, main_only) if third_pass else map(itemgetter(0, 1), add_neighbors(maps))
-            predictions = stages.prefetch(starmap(partial(self._refine, main_only, parking), interpolate_frames(maps)))
-            if self._window is None:
-                yield from predictions
-            else:
-                yield from (restore_prediction(prediction, self._window) for prediction in predictions)
+                maps = (
+                    third_pass.redraw(maps, not bystanders)
+                    if third_pass
+                    else map(itemgetter(0, 1), add_neighbors(maps))
+                )
+            yield from stages.prefetch(starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps)))
 
     def _refine(
-        self, main_only: bool, parking: FrameParking | None, rough: Prediction, neighbors: Sequence[Correspondence]
-    ) -> Prediction:
-        probability = keep_main_object(rough.probability) if main_only else rough.probability
+        self, bystanders: bool, parking: FrameParking | None, rough: Prediction, neighbors: Sequence[Correspondence]
+    ) -> FrameMaps:
         frame = parking.fetch(rough.frame) if parking else rough.frame
-        return Prediction(frame, self._refiner(frame.image, probability, neighbors), rough.flow)
+
+        def refine(probability: Probability) -> tuple[Frame, NDArray[np.uint8]]:
+            refined = Prediction(frame, self._refiner(frame.image, probability, neighbors), None)
+            whole = refined if self._window is None else restore_prediction(refined, self._window)
+            return whole.frame, probability_to_uint8(whole.probability)
+
+        main = keep_main_object(rough.probability)
+        whole_frame, main_values = refine(main)
+        values = refine(rough.probability)[1] if bystanders and main is not rough.probability else main_values
+        return FrameMaps(whole_frame, values, main_values, rough.flow)
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
         needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1
@@ -234,9 +281,9 @@ def upsample_predictions(predictions: Iterable[Prediction]) -> Iterator[tuple[Se
     return map(upsample, predictions)
 
 
-def _to_pairs(
-    segmented_frames: Generator[SegmentedFrame, None, None],
-) -> Generator[tuple[Frame, Probability], None, None]:
-    with closing(segmented_frames):
-        for frame in segmented_frames:
-            yield frame, frame.probability
+def _convert(
+    function: Callable[[_Item], _Converted], stream: Generator[_Item, None, None]
+) -> Generator[_Converted, None, None]:
+    """Like `map`, but closing the result ends the threads of the stream."""
+    with closing(stream):
+        yield from map(function, stream)

@@ -21,6 +21,7 @@ from isomer.segment.sources import open_source
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
+    from isomer.runtime import Backend
 
 
 @dataclass(frozen=True)
@@ -47,7 +48,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     quality: str = VideoOptions.quality,
     model: str | Path | Isomer | None = VideoOptions.model,
     size: int | None = VideoOptions.size,
-    backend: str = VideoOptions.backend,
+    backend: str | Backend = VideoOptions.backend,
     device: str = VideoOptions.device,
     flow: str | FlowEstimator | None = VideoOptions.flow,
     max_step: int = VideoOptions.max_step,

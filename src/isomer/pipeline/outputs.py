@@ -1,0 +1,135 @@
+"""From the results of a video, or straight from the network, to segmented frames and output files."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from contextlib import closing
+from pathlib import Path
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.backward import BackwardFlow
+from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame, open_outputs
+from isomer.media.writing.stream import warn_if_empty, write_frames
+from isomer.objects.tracked_object import LazyMaps, MapSequence
+from isomer.options import VideoOptions, parse_crop
+from isomer.pipeline.store import segment_to_results
+from isomer.prefetch import prefetch
+from isomer.results import Results
+from isomer.segment import Segmenter
+from isomer.segment.edges.stream import refine_edges
+from isomer.segment.key_frames import Prediction
+from isomer.segment.segmenter import upsample_predictions
+from isomer.spool import probability_from_uint8, probability_to_uint8
+
+SegmentedFrames = Generator[SegmentedFrame, None, None]
+
+_LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have found an object
+
+
+def segment_frames(
+    segmenter: Segmenter, frames: Iterable[Frame], options: VideoOptions, on_frame: Callable[[], object] = lambda: None
+) -> SegmentedFrames:
+    """Yield the segmented frames of a video; unless objects are selected, each at once and without storing it.
+
+    Args:
+        segmenter: Segments the frames.
+        frames: Frames of the video; read twice if objects are selected.
+        options: Options of objects, edges and the threshold.
+        on_frame: Called after each frame that the network has processed.
+
+    Raises:
+        ArgumentError: `keep` or `drop` names an object that does not exist.
+    """
+    if options.needs_tracking:
+        with Results(threshold=options.threshold) as results:
+            segment_to_results(segmenter, frames, results, lambda _: on_frame())
+            yield from read_results(frames, results, options)
+        return
+    with closing(segmenter(frames)) as stream:
+        for frame in _warn_if_empty(stream, options.threshold, frames):
+            yield frame
+            del frame
+            on_frame()
+
+
+def select_maps(results: Results, options: VideoOptions) -> MapSequence:
+    """Return the maps that outputs show: those of the selected objects, or all but bystanders if none are selected.
+
+    Raises:
+        ArgumentError: `keep` or `drop` names an object that does not exist.
+    """
+    if not options.needs_tracking:
+        return results.main_maps
+    objects, maps = results.objects, results.maps
+    selected = objects.select(options.keep, options.drop)
+
+    def read(position: int) -> NDArray[np.uint8]:
+        probability = probability_from_uint8(maps[position])
+        return probability_to_uint8(objects.remove_unselected(position, probability, selected))
+
+    return maps if selected is None else LazyMaps(len(maps), read)
+
+
+def read_results(
+    frames: Iterable[Frame], results: Results, options: VideoOptions, on_frame: Callable[[], object] = lambda: None
+) -> SegmentedFrames:
+    """Yield the segmented frames of a video from its results; the arguments are those of `segment_frames`."""
+    maps, starts = select_maps(results, options), {0, *results.cuts}
+    selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
+
+    def read() -> Iterator[Prediction]:
+        estimate_flow = BackwardFlow() if options.edges == "matte" else None
+        for position, (frame, values) in enumerate(zip(frames, maps, strict=True)):
+            flow = estimate_flow(frame, position in starts) if estimate_flow else None
+            yield Prediction(frame, probability_from_uint8(values), flow)
+
+    window = None if options.crop is None else parse_crop(str(options.crop))
+    segmented: Iterator[SegmentedFrame] = (
+        frame for frame, _ in refine_edges(upsample_predictions(read()), options.edges, window)
+    )
+    if options.objects:
+        segmented = results.objects.add_labels(segmented, options.threshold, selected)
+    with closing(prefetch(segmented, options.ahead)) as stream:
+        is_all_dropped = selected == set() and bool(results.objects.objects)
+        if is_all_dropped:
+            warnings.warn("keep and drop leave no object", stacklevel=2)
+        for frame in stream if is_all_dropped else _warn_if_empty(stream, options.threshold, frames):
+            yield frame
+            del frame
+            on_frame()
+
+
+def write_outputs(
+    frames: FrameSource,
+    segmented_frames: SegmentedFrames,
+    outputs: Iterable[tuple[OutputFormat, Path]],
+    options: VideoOptions,
+) -> int:
+    """Write the segmented frames of a source to all outputs or, after an error, to none; return their number."""
+    with (
+        closing(segmented_frames),
+        open_outputs(outputs, frames, RenderOptions.from_options(options, frames)) as writers,
+    ):
+        return write_frames(segmented_frames, writers)
+
+
+def choose_formats(formats: Sequence[str], output: str | Path | None, background: str | Path) -> Sequence[str]:
+    """Return the output formats: if none is given, one with the suffix of the output that shows a given background."""
+    if formats is not VideoOptions.formats:
+        return formats
+    has_background = background != VideoOptions.background
+    if has_background:
+        formats = ["composite"]
+    if output is None or not (suffix := Path(output).suffix.lower()) or Path(output).is_dir():
+        return formats
+    names = [name for name, form in OUTPUT_FORMATS.items() if Path(form.suffix).suffix == suffix]
+    names.sort(key=lambda name: has_background and not OUTPUT_FORMATS[name].shows_background)
+    return names[:1] or formats
+
+
+def _warn_if_empty(stream: Iterable[SegmentedFrame], threshold: float, source: Iterable[Frame]) -> SegmentedFrames:
+    path = getattr(source, "path", None)
+    return warn_if_empty(stream, threshold, path.name if path else "video", _LOWEST_THRESHOLD)

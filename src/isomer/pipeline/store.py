@@ -1,0 +1,56 @@
+"""Segment a video into its results: the command, a batch and the server all do it here."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing
+
+from isomer.flow import Flow
+from isomer.flow.backward import add_backward_flow
+from isomer.media import Frame
+from isomer.objects.tracked_object import FrameTime
+from isomer.objects.video_tracker import VideoTracker
+from isomer.results import Results
+from isomer.segment import Segmenter
+from isomer.spool import probability_from_uint8
+
+
+def segment_to_results(
+    segmenter: Segmenter,
+    frames: Iterable[Frame],
+    results: Results,
+    on_frame: Callable[[Frame], object] = lambda frame: None,
+) -> None:
+    """Segment a video, store its maps, and give its objects their IDs.
+
+    Args:
+        segmenter: Segments the frames.
+        frames: Frames of the video.
+        results: Empty results, which receive the maps, the objects and the cuts.
+        on_frame: Called with each frame as soon as its maps are the last ones of `results`.
+    """
+
+    def store() -> Iterator[tuple[Frame, Flow | None]]:
+        for frame, values, main_values, flow in stream:
+            results.append(FrameTime(frame.index, frame.time), values, main_values)
+            on_frame(frame)
+            yield frame, flow
+
+    with closing(segmenter.predict_stored_maps(frames)) as stream:
+        _identify(store(), results)
+
+
+def identify_objects(frames: Iterable[Frame], results: Results) -> None:
+    """Find the cuts of a video, and give IDs to the objects in maps that `results` has from elsewhere."""
+    _identify(add_backward_flow(frames), results)
+
+
+def _identify(frames: Iterable[tuple[Frame, Flow | None]], results: Results) -> None:
+    """Store objects and cuts; each frame comes with the flow to the one before, or None at the start of a shot."""
+    cuts = []
+    with VideoTracker(results.threshold) as tracker:
+        for position, (frame, flow) in enumerate(frames):
+            tracker.add(frame, probability_from_uint8(results.maps[position]), flow)
+            if position and flow is None:
+                cuts.append(position)
+        results.set_objects(tracker.objects(), cuts)
