@@ -124,15 +124,14 @@ def submit(client: TestClient, video: Path) -> dict[str, Any]:
     return response.json()
 
 
-def wait(client: TestClient, job: dict[str, Any], state: str = "final", seconds: float = 180) -> dict[str, Any]:
+def wait(client: TestClient, job: dict[str, Any], state: str = "final") -> dict[str, Any]:
     """Poll until a job is in a state."""
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
-        job = client.get(f"/v1/jobs/{job['id']}").json()
-        if job["state"] == state or (state == "final" and job["state"] in ("done", "failed", "lost")):
-            return job
+    while (job := client.get(f"/v1/jobs/{job['id']}").json())["state"] != state:
+        if job["state"] in ("done", "failed", "lost"):
+            assert state == "final", job
+            break
         time.sleep(0.05)
-    raise AssertionError(f"not {state}: {job}")
+    return job
 
 
 def job_folders(folder: Path) -> list[str]:

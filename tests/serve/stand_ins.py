@@ -18,7 +18,7 @@ from isomer.options import VideoOptions
 from isomer.results.job import store_job_maps
 from isomer.serve.options import Limits
 from isomer.serve.preview import create_preview_format, render_preview
-from isomer.serve.result_tasks import ResultRequest
+from isomer.serve.result_tasks import ResultRequest, write_result
 from isomer.serve.source import open_upload
 from isomer.serve.tasks import JobSummary
 from isomer.serve.worker_process import Report
@@ -95,6 +95,16 @@ def dying_at_load(options: VideoOptions, report: Report) -> None:
     os._exit(9)
 
 
+def hold(folder: Path) -> None:
+    """Wait until the test has called `release` with the folder of all jobs; `folder` is that of one."""
+    while not (folder.parent / "released").exists():
+        time.sleep(0.02)
+
+
+def release(jobs: Path) -> None:
+    (jobs / "released").touch()
+
+
 def slow(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
     """Segment the bright pixels, 3 s after reporting the first frame."""
     report(1, 10)
@@ -106,8 +116,9 @@ def checking_slowly(folder: Path, limits: Limits, report: Report) -> None:
     time.sleep(3)
 
 
-def writing_slowly(
+def writing_when_released(
     folder: Path, request: ResultRequest, path: Path, limits: Limits, max_bytes: int, report: Report
 ) -> None:
     report(3, 10)
-    time.sleep(600)
+    hold(folder)
+    write_result(folder, request, path, limits, max_bytes, report)

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+import mimetypes
 from pathlib import Path
+from types import SimpleNamespace
 
+import pytest
 import stand_ins
 from serving import (
     Start,
@@ -12,6 +16,7 @@ from serving import (
 )
 
 from isomer.serve.app import PAGE
+from isomer.serve.guard import HTTPException, RateLimit
 
 
 def test_the_api_and_metrics_need_the_token(start: Start, clip: Path) -> None:
@@ -74,3 +79,33 @@ def test_the_page_loads_nothing_from_elsewhere(start: Start) -> None:
         text = client.get(f"/{name}").text.replace("http://www.w3.org/2000/svg", "")
         assert "http:" not in text
         assert "https:" not in text
+
+
+def test_media_types_do_not_depend_on_the_machine(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    mimetypes.init()
+    for suffix in (".js", ".css", ".html"):  # as the registry of Windows can
+        monkeypatch.setitem(mimetypes.types_map, suffix, "text/plain")
+    client = start(stand_ins.quick)
+    for path, media_type in (("/page.js", "text/javascript"), ("/page.css", "text/css"), ("/", "text/html")):
+        assert client.get(path).headers["content-type"].startswith(media_type)
+
+
+def test_too_many_requests_are_refused_also_with_a_wrong_token(start: Start) -> None:
+    client = start(stand_ins.quick, token="sesame", requests_per_minute=2)
+    while (response := client.get("/metrics")).status_code == 401:
+        pass
+    assert (response.status_code, 0 < int(response.headers["retry-after"]) <= 60) == (429, True)
+    assert client.get("/health").status_code == 200
+
+
+def test_the_rate_is_counted_per_client_and_minute() -> None:
+    def send(host: str) -> None:
+        asyncio.run(limit.check(SimpleNamespace(client=SimpleNamespace(host=host))))
+
+    limit = RateLimit(1, iter([0, 10, 20, 60]).__next__)
+    send("a")
+    send("b")
+    with pytest.raises(HTTPException) as refusal:
+        send("a")
+    assert refusal.value.headers == {"Retry-After": "40"}
+    send("a")

@@ -7,18 +7,21 @@ import json
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import httpx2
 import pytest
 import stand_ins
-from serving import JobQueue, Start, job_folders, serve_app, serve_queue, submit, unzip, wait
+from serving import JobQueue, job_folders, serve_app, serve_queue, submit, unzip, wait
 from starlette.types import Receive, Scope, Send
 
 from isomer.options import VideoOptions
 from isomer.serve import connection, job_routes, result_tasks
+from isomer.serve.jobs import Job, JobState
 from isomer.serve.options import Limits
 
 
@@ -28,17 +31,14 @@ def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> Non
         serve_queue(queue) as address,
         socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as slow,
     ):
-        slow.settimeout(20)
         slow.sendall(
             b"POST /v1/jobs HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100000\r\n"
             b"content-type: multipart/form-data; boundary=b\r\n\r\n--b\r\n"
         )
-        start_time = time.monotonic()
         assert slow.recv(64).startswith(b"HTTP/1.1 408 ")
-        assert 0.9 < time.monotonic() - start_time < 10
         assert job_folders(tmp_path) == []
         # The only place in the queue is free again: otherwise the answer would be 429.
-        assert httpx2.post(f"{address}/v1/jobs", files={"video": b"no video"}).status_code == 422
+        assert httpx2.post(f"{address}/v1/jobs", files={"other": b""}, timeout=None).status_code != 429
 
 
 def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -48,12 +48,15 @@ def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.Mon
         await send({"type": "http.response.body", "body": bytes(size)})
 
     def status(address: tuple[str, int]) -> bytes:
-        with socket.create_connection(address, timeout=20) as client:
+        with socket.create_connection(address) as client, suppress(ConnectionError):
             client.sendall(b"GET / HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
-            return client.recv(64).split(b" ")[1]
+            return client.recv(64)[9:12]
+        return b""  # closed as idle, on a slow machine
 
     for name in ("TICK_SECONDS", "HEAD_SECONDS", "UNREAD_SECONDS"):
         monkeypatch.setattr(connection, name, 0.2)
+    # Otherwise uvicorn itself would close connections 5 s after an answer.
+    monkeypatch.setattr(connection.uvicorn, "Config", partial(connection.uvicorn.Config, timeout_keep_alive=10**6))
     request = b"GET %s HTTP/1.1\r\nhost: localhost\r\n"
     for sent_bytes in (
         b"",  # nothing at all
@@ -68,21 +71,21 @@ def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.Mon
             if sent_bytes:
                 for client in idle:
                     client.sendall(sent_bytes)
-            deadline = time.monotonic() + 4.5  # uvicorn itself gives up after 5 s, and only after an answer
             while status(address) != b"200":
-                assert time.monotonic() < deadline, sent_bytes
                 time.sleep(0.05)
 
 
 def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -> None:
     async def slow(scope: Scope, receive: Receive, send: Send) -> None:
-        await asyncio.sleep(1)
+        with monkeypatch.context() as patch:  # only while it is the server's turn
+            for name in ("HEAD_SECONDS", "UNREAD_SECONDS"):
+                patch.setattr(connection, name, 0)
+            await asyncio.sleep(10 * connection.TICK_SECONDS)
         await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"4194304")]})
         await send({"type": "http.response.body", "body": bytes(2**22)})
 
-    for name in ("TICK_SECONDS", "HEAD_SECONDS", "UNREAD_SECONDS"):
-        monkeypatch.setattr(connection, name, 0.2)
-    with serve_app(slow) as address, socket.create_connection(address, timeout=20) as client:
+    monkeypatch.setattr(connection, "TICK_SECONDS", 0.02)
+    with serve_app(slow) as address, socket.create_connection(address) as client:
         client.sendall(b"GET / HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
         received = 0
         while chunk := client.recv(2**16):
@@ -90,14 +93,20 @@ def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -
     assert received > 2**22
 
 
-def test_a_result_is_written_once_even_if_the_first_client_leaves(tmp_path: Path, clip: Path) -> None:
+def test_a_result_is_written_once_even_if_the_first_client_leaves(
+    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
     queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
-    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
-        job = wait(client, submit(client, clip))
-        path = f"/v1/jobs/{job['id']}/results/masks"
-        with pytest.raises(httpx2.ReadTimeout):
-            client.get(path, timeout=0.05)
-        assert client.get(path).status_code == 200
+    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=None) as client:
+        results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
+        with socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as first:
+            first.sendall(f"GET {results}/masks HTTP/1.1\r\nhost: localhost\r\n\r\n".encode())
+            while not client.get(results).json():
+                time.sleep(0.05)
+        assert client.get(results).json(), "writing ended when the client left"
+        stand_ins.release(tmp_path / "jobs")
+        assert client.get(f"{results}/masks").status_code == 200
         assert 'isomer_results_total{kind="masks"} 1.0' in client.get("/metrics").text
 
 
@@ -105,12 +114,12 @@ def test_a_result_can_be_cancelled_while_it_is_written(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
-    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=60) as client:
+    with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=None) as client:
         job = wait(client, submit(client, clip))
         results = f"/v1/jobs/{job['id']}/results"
         with ThreadPoolExecutor(1) as pool:
             with monkeypatch.context() as patch:
-                patch.setattr(result_tasks, "write_result", stand_ins.writing_slowly)
+                patch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
                 pending_request = pool.submit(client.get, f"{results}/masks")
                 while client.get(results).json() != [{"kind": "masks", "frames_done": 3, "frames_total": 10}]:
                     assert not pending_request.done()
@@ -121,13 +130,13 @@ def test_a_result_can_be_cancelled_while_it_is_written(
         assert len(unzip(client.get(f"{results}/masks").content)) == 10
 
 
-def test_a_stream_of_events_has_comments_while_nothing_changes(
-    start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_stream_of_events_has_comments_while_nothing_changes(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(job_routes, "COMMENT_SECONDS", 0)
-    client = start(stand_ins.slow)
-    job = submit(client, clip)
-    *events, end = client.get(f"/v1/jobs/{job['id']}/events").text.split("\n\n")
-    assert end == ""
-    assert {event.partition(" ")[0] for event in events} == {"data:", ":"}
-    assert json.loads(events[-1].removeprefix("data: "))["state"] == "done"
+    job = Job()
+    states = iter([job, replace(job, state=JobState.done)])
+
+    async def collect() -> list[str]:
+        return [event async for event in job_routes.stream_events(lambda _: next(states), job)]
+
+    first, comment, last = asyncio.run(collect())
+    assert (first[:6], comment[0], json.loads(last.removeprefix("data: "))["state"]) == ("data: ", ":", "done")

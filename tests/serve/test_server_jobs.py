@@ -7,16 +7,21 @@ import shutil
 import socket
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 import stand_ins
 from serving import (
+    JobQueue,
     Start,
+    TestClient,
+    create_app,
     job_folders,
     submit,
     wait,
 )
 
+from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.options import VideoOptions
 from isomer.serve import server, tasks
@@ -65,14 +70,34 @@ def test_a_job_fails_at_its_time_limit(start: Start, clip: Path) -> None:
     assert job["error"] == "took longer than 1 s (--job-seconds of the server); use a shorter or smaller video"
 
 
-def test_jobs_expire(start: Start, tmp_path: Path, clip: Path) -> None:
-    client = start(stand_ins.quick, retention_seconds=1)
+def test_jobs_expire(start: Start, tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(stand_ins.quick, retention_seconds=5000)
     job = wait(client, submit(client, clip))
-    assert job["expires"] == pytest.approx(job["finished"] + 1)
-    deadline = time.monotonic() + 10
+    assert job["expires"] - job["finished"] == pytest.approx(5000)
+    monkeypatch.setattr("isomer.serve.job_queue.time", SimpleNamespace(time=lambda: job["expires"]))
     while client.get(f"/v1/jobs/{job['id']}").status_code != 404 or job_folders(tmp_path):
-        assert time.monotonic() < deadline
         time.sleep(0.1)
+
+
+def test_the_demo_keeps_jobs_and_settings_in_the_data_folder(
+    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def serve(folder, _, limits, options, *, opens_browser, lists_jobs):
+        queue = JobQueue(folder, limits, options, stand_ins.quick)
+        with TestClient(create_app(queue, lists_jobs=lists_jobs), base_url="http://localhost") as client:
+            address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
+            assert client.post(f"{address}/settings", content=b"[NaN]").status_code == 422
+            assert client.post(f"{address}/settings", json={"run": len(runs)}).status_code == 204
+            runs.append((client.get("/v1/jobs").json()["jobs"], client.get("/v1/server").json()))
+
+    runs = []
+    monkeypatch.setattr(server, "serve", serve)
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    for arguments in ([], ["--data", str(tmp_path / "isomer-demo")]):
+        assert main(["demo", "--verbose", *arguments]) == 0
+    jobs, description = runs[-1]
+    assert [(job["settings"], job["expires"]) for job in jobs] == [({"run": 1}, None), ({"run": 0}, None)]
+    assert description["stored_bytes"] == sum(job["bytes"] for job in jobs) > 2 * clip.stat().st_size
 
 
 def test_jobs_survive_a_restart(start: Start, tmp_path: Path, clip: Path) -> None:

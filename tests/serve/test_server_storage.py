@@ -58,7 +58,7 @@ def test_a_full_disk_is_reported_for_uploads_results_and_jobs(
         Path("/dev/full").write_bytes(b"x")
         raise AssertionError
 
-    full_disk_error = {"detail": "the storage is full; try again when old jobs have expired"}
+    full_disk_error = {"detail": "the storage is full; remove a video, or wait until old ones expire"}
     for name, stand_in in (
         ("job_routes.receive_form", write_to_full_disk),
         ("job_store.JobStore.save", stand_ins.fail_with_full_disk),

@@ -1,36 +1,43 @@
 """Open the web page on this machine.
 
-Drop a video on the page, check the mask and download the result. Videos stay on this machine. Ctrl-C ends the page and
-deletes its files.
+Drop a video on the page, check the mask and download the result. Videos stay on this machine. Ctrl-C ends the page;
+videos and corrections are kept until you remove them there.
 """
 
 from __future__ import annotations
 
 import argparse
 import logging
-import tempfile
+import os
+import sys
 from pathlib import Path
 
 from isomer.cli._arguments import add_options, add_server_options, parse_options
+from isomer.errors import InputError
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits, ServerOptions
 
 _WEEK = 604_800
+_STORAGE_MIB = 100 * 1024
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     add_options(parser, ServerOptions, only=("port",), defaults={"port": 0})
     parser.add_argument("--no-browser", action="store_true", help="print the address only")
-    # The user's own machine needs no low limits: videos of any length, and a page that stays open for a day.
+    parser.add_argument(
+        "--data", type=Path, metavar="FOLDER", help="folder for videos and corrections (default: your data folder)"
+    )
+    # The user's own machine needs no low limits: videos of any length, which stay until the user removes them.
     add_server_options(
         parser,
         frames=10**9,
-        upload_mib=2**18,
+        upload_mib=_STORAGE_MIB,
         upload_seconds=_WEEK,
         job_seconds=_WEEK,
-        retention_seconds=86_400,
-        storage_mib=2**20,
+        retention_seconds=0,
+        storage_mib=_STORAGE_MIB,
+        requests_per_minute=10**6,
     )
 
 
@@ -42,6 +49,18 @@ def run(arguments: argparse.Namespace) -> int:
     options = parse_options(VideoOptions, arguments)
     if not arguments.verbose:  # the page shows what happens; a log of requests is for servers
         logging.getLogger("isomer.serve").setLevel(logging.WARNING)
-    with tempfile.TemporaryDirectory(prefix="isomer-demo-") as folder:
-        serve(Path(folder), server, limits, options, opens_browser=not arguments.no_browser)
+    folder = arguments.data or _find_data_folder()
+    print(f"videos and corrections are kept in {folder}, up to {limits.storage_mib / 1024:.3g} GiB", file=sys.stderr)
+    serve(folder, server, limits, options, opens_browser=not arguments.no_browser, lists_jobs=True)
     return 0
+
+
+def _find_data_folder() -> Path:
+    """Return the folder for the user's work, which unlike a cache no cleaning tool deletes."""
+    if base := os.environ.get("XDG_DATA_HOME") or os.environ.get("LOCALAPPDATA"):
+        return Path(base, "isomer-demo")  # on Windows, `isomer` beside it is the cache
+    try:
+        home = Path.home()
+    except RuntimeError as error:
+        raise InputError("no home folder for your videos; name a folder with --data") from error
+    return home / ("Library/Application Support" if sys.platform == "darwin" else ".local/share") / "isomer-demo"

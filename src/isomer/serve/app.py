@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -16,7 +17,7 @@ from starlette.types import Receive, Scope, Send
 
 import isomer
 from isomer.serve.answers import AnswerMiddleware, Route, add_error_handlers, describe_errors
-from isomer.serve.guard import guard
+from isomer.serve.guard import RateLimit, guard
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import create_job_router
 from isomer.serve.proxy import Network, ProxyMiddleware
@@ -25,12 +26,32 @@ from isomer.serve.result_routes import create_result_router
 
 PAGE = Path(__file__).parent / "page"
 _METHODS = ("GET", "HEAD", "POST", "DELETE")
+# Python asks the registry on Windows, where other programs may have entered text/plain: browsers then run no script.
+_MEDIA_TYPES = {
+    ".css": "text/css; charset=utf-8",
+    ".html": "text/html; charset=utf-8",
+    ".js": "text/javascript; charset=utf-8",
+    ".jpg": "image/jpeg",
+    ".mp4": "video/mp4",
+    ".svg": "image/svg+xml",
+}
 
 
 class Health(BaseModel):
     """State of the server: `ok` or `stopped`."""
 
     status: str
+
+
+class ServerDescription(BaseModel):
+    """Version and storage of the server; only one that lists its jobs names its folder."""
+
+    version: str
+    lists_jobs: bool
+    folder: str | None
+    stored_bytes: int
+    storage_limit_bytes: int
+    retention_seconds: int | None
 
 
 def create_app(
@@ -41,6 +62,7 @@ def create_app(
     names: Sequence[str] = (),
     root_path: str = "",
     proxies: Sequence[Network] = (),
+    lists_jobs: bool = False,
 ) -> FastAPI:
     """Create the application, with which the queue starts and stops; see `isomer.serve.server.serve`.
 
@@ -67,22 +89,36 @@ def create_app(
     app.add_middleware(ProxyMiddleware, root_path=root_path, proxies=proxies)
     add_error_handlers(app)
     bearer = HTTPBearer(auto_error=False, description="Only if the server has a token.")
+    rate = RateLimit(queue.limits.requests_per_minute)  # first, so that it also slows down guessing the token
+    checks = rate.check, bearer, guard(token, is_local, names), refuse_unknown_parameters
     guarded = APIRouter(
-        dependencies=[Depends(bearer), Depends(guard(token, is_local, names)), Depends(refuse_unknown_parameters)],
+        dependencies=[Depends(check) for check in checks],
         responses=describe_errors({"default": "refused"}),
     )
-    guarded.include_router(create_job_router(queue, root_path))
+    guarded.include_router(create_job_router(queue, root_path, lists_jobs))
     guarded.include_router(create_result_router(queue))
-    guarded.include_router(_create_service_router(queue))
+    guarded.include_router(_create_service_router(queue, lists_jobs))
     app.include_router(guarded)
     app.include_router(_create_open_router(app, queue, guard(None, is_local, names)))
     app.mount("/", _Page(app))
     return app
 
 
-def _create_service_router(queue: JobQueue) -> APIRouter:
+def _create_service_router(queue: JobQueue, lists_jobs: bool) -> APIRouter:
     """Create the routes about the server itself."""
     router = APIRouter(route_class=Route)
+
+    @router.get("/v1/server")
+    async def describe() -> ServerDescription:
+        """Get the version of the server and the disk space that its jobs use."""
+        return ServerDescription(
+            version=isomer.__version__,
+            lists_jobs=lists_jobs,
+            folder=str(queue.store.folder.resolve()) if lists_jobs else None,
+            stored_bytes=queue.store.stored_bytes,
+            storage_limit_bytes=queue.store.max_bytes,
+            retention_seconds=queue.limits.retention_seconds or None,
+        )
 
     as_text = {"content": {"text/plain": {"schema": {"type": "string"}}}}
 
@@ -135,3 +171,12 @@ class _Page(StaticFiles):
             ]
             raise HTTPException(status.HTTP_405_METHOD_NOT_ALLOWED, headers={"Allow": ", ".join(allowed)})
         await super().__call__(scope, receive, send)
+
+    def file_response(
+        self, full_path: str | os.PathLike[str], stat_result: os.stat_result, scope: Scope, status_code: int = 200
+    ) -> Response:
+        """Return a file, with a media type that does not depend on the machine."""
+        response = super().file_response(full_path, stat_result, scope, status_code)
+        if media_type := _MEDIA_TYPES.get(Path(full_path).suffix):
+            response.headers["Content-Type"] = media_type
+        return response

@@ -18,7 +18,7 @@ class QueueFullError(RuntimeError):
 class StorageFullError(InputError):
     """The storage limit is reached, or the disk is full."""
 
-    def __init__(self, reason: str = "the storage is full; try again when old jobs have expired") -> None:
+    def __init__(self, reason: str = "the storage is full; remove a video, or wait until old ones expire") -> None:
         super().__init__(reason)
 
 

@@ -1,8 +1,11 @@
-"""Access control: the token, the host name, and the origin of requests."""
+"""Access control: the token, the host name, and the origin and rate of requests."""
 
 from __future__ import annotations
 
 import hmac
+import math
+import time
+from collections import Counter
 from collections.abc import Callable, Sequence
 from urllib.parse import SplitResult, urlsplit
 
@@ -28,6 +31,27 @@ def guard(token: str | None, is_local: bool, names: Sequence[str]) -> Callable[[
             raise HTTPException(status.HTTP_403_FORBIDDEN, "requests from pages of other sites are refused")
 
     return check
+
+
+class RateLimit:
+    """A dependency that refuses a client with 429 for the rest of a minute in which it has sent too many requests."""
+
+    def __init__(self, per_minute: int, clock: Callable[[], float] = time.monotonic) -> None:
+        self._per_minute, self._clock = per_minute, clock
+        self._counts: Counter[str] = Counter()  # by address, of this minute only, which limits memory
+        self._end = -math.inf
+
+    async def check(self, request: Request) -> None:
+        """Count a request."""
+        now = self._clock()
+        if now >= self._end:
+            self._counts, self._end = Counter(), now + 60
+        client = request.client.host if request.client else ""
+        self._counts[client] += 1
+        if self._counts[client] > self._per_minute:
+            detail = f"more than {self._per_minute} requests in a minute (--requests-per-minute of the server); wait"
+            headers = {"Retry-After": str(math.ceil(self._end - now))}
+            raise HTTPException(status.HTTP_429_TOO_MANY_REQUESTS, detail, headers)
 
 
 def _split(url: str) -> SplitResult:

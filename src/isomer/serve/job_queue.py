@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
 import secrets
 import time
@@ -51,11 +50,11 @@ class JobQueue:
         environment = {"OPENCV_IO_MAX_IMAGE_PIXELS": str(limits.pixels)}
         self._workers = [WorkerProcess(environment) for _ in range(3)]
         self._segmenting, writing, self._checking = self._workers
-        self._store = JobStore(folder, limits)
+        self.store = JobStore(folder, limits)
         self._task = segment
         self._pending: asyncio.Queue[Job] = asyncio.Queue()
-        self.metrics = self._store.metrics
-        self.results = OutputCache(writing, self._store, options)
+        self.metrics = self.store.metrics
+        self.results = OutputCache(writing, self.store, options)
         self._uploads = 0
         self._loops: list[asyncio.Task[None]] = []
 
@@ -69,13 +68,13 @@ class JobQueue:
 
         A job that was running is queued again once. After the second crash it is lost.
         """
-        for job in await asyncio.to_thread(self._store.recover):
+        for job in await asyncio.to_thread(self.store.recover):
             if job.state.is_final:
-                self._store.sweep(job)
+                self.store.sweep(job)
                 continue
-            self._store.clean(job)
+            self.store.clean(job)
             if job.state is JobState.running and job.attempts >= _ATTEMPTS:
-                self._store.finish(
+                self.store.finish(
                     job, JobState.lost, "the server stopped twice while it was segmented; submit it again"
                 )
             else:
@@ -86,15 +85,15 @@ class JobQueue:
         """Stop at once. A running job goes back into the queue for the next server."""
         for loop in self._loops:
             loop.cancel()
-        running = [job for job in self._store if job.state is JobState.running]
+        running = [job for job in self.store if job.state is JobState.running]
         for worker in self._workers:
             await asyncio.to_thread(worker.close)
         await asyncio.gather(*self._loops, return_exceptions=True)
         await self.results.stop()
         for job in running:
             job.attempts -= 1
-            self._store.enqueue(job)
-        self._store.close()
+            self.store.enqueue(job)
+        self.store.close()
 
     async def load(self) -> None:
         """Load the model."""
@@ -112,30 +111,30 @@ class JobQueue:
 
         The job has a place in the queue from the start, so that no one uploads in vain.
         """
-        if self._uploads + self._store.count(JobState.queued) >= self.limits.queue:
+        if self._uploads + self.store.count(JobState.queued) >= self.limits.queue:
             raise QueueFullError
-        with self._store.reserve(size):
+        with self.store.reserve(size):
             job = Job()
-            folder = self._store.path(job)
+            folder = self.store.path(job)
             self._uploads += 1
             try:
                 folder.mkdir()
                 yield job, folder
                 await self._check(job, tasks.check, folder)
-                await asyncio.to_thread(self._store.measure, job)
+                await asyncio.to_thread(self.store.measure, job)
                 job.created = time.time()
                 self._put(job)
             finally:
                 self._uploads -= 1
-                if job not in self._store:
-                    await asyncio.to_thread(self._store.remove_files, job)
+                if job not in self.store:
+                    await asyncio.to_thread(self.store.remove_files, job)
         self.metrics.upload_bytes.inc(job.bytes)
 
     @asynccontextmanager
     async def add_background(self, job: Job, size: int) -> AsyncIterator[Path]:
         """Yield the path for the background of a job's composites. Then the file is checked; a bad one is removed."""
-        path = self._store.path(job) / BACKGROUNDS / secrets.token_hex(8)
-        with self._store.reserve(size):
+        path = self.store.path(job) / BACKGROUNDS / secrets.token_hex(8)
+        with self.store.reserve(size):
             try:
                 path.parent.mkdir(exist_ok=True)
                 yield path
@@ -143,7 +142,7 @@ class JobQueue:
             except BaseException:
                 path.unlink(missing_ok=True)
                 raise
-            await asyncio.to_thread(self._store.measure, job)
+            await asyncio.to_thread(self.store.measure, job)
 
     async def _check(self, job: Job, task: Callable[..., None], path: Path) -> None:
         try:
@@ -154,11 +153,11 @@ class JobQueue:
 
     def get(self, identifier: str) -> Job | None:
         """Return the job of this id as it stands, or None."""
-        return self._store.get(identifier)
+        return self.store.get(identifier)
 
     async def remove(self, identifier: str, reason: str | None = None) -> None:
         """Remove a job in any state with its files. It may be gone already. The reason is for log and metrics."""
-        job = self._store.pop(identifier)
+        job = self.store.pop(identifier)
         if job is None:
             return
         reason = reason or ("removed" if job.state.is_final else "cancelled")
@@ -168,7 +167,7 @@ class JobQueue:
         self.results.cancel(job)
         for worker in self._workers:
             await asyncio.to_thread(worker.kill, job)
-        await asyncio.to_thread(self._store.remove_files, job)
+        await asyncio.to_thread(self.store.remove_files, job)
 
     async def correct(self, job: Job, correction: dict[str, Any]) -> None:
         """Add a correction to a finished job, as `isomer.objects.corrections.Correction.from_dict` takes it."""
@@ -184,64 +183,57 @@ class JobQueue:
         await self._save_corrections(job, job.corrections[:-1])
 
     async def _save_corrections(self, job: Job, corrections: list[dict[str, Any]]) -> None:
-        before = job.corrections
-        with self._store.reserve(len(json.dumps(corrections))):
-            job.corrections = corrections
-            try:
-                self._store.save(job)
-            except BaseException:
-                job.corrections = before
-                raise
-        await asyncio.to_thread(self._store.measure, job)
+        self.store.update(job, corrections=corrections)
+        await asyncio.to_thread(self.store.measure, job)
 
     def _put(self, job: Job) -> None:
         """Add a job to the queue. If it is removed before its turn, it is skipped."""
-        self._store.enqueue(job)
+        self.store.enqueue(job)
         self._pending.put_nowait(job)
 
     async def _work(self) -> None:
         """Segment jobs forever."""
         while True:
             job = await self._pending.get()
-            if job in self._store:
+            if job in self.store:
                 try:
                     with report_full_disk():
                         await self._segment(job)
                 except StorageFullError as error:
-                    self._store.end(job, JobState.failed, str(error))
+                    self.store.end(job, JobState.failed, str(error))
                 except Exception:  # the next job may work
                     log_event(logging.ERROR, "job", id=job.id, error=traceback.format_exc())
-                    self._store.end(job, JobState.failed, INTERNAL_ERROR)
+                    self.store.end(job, JobState.failed, INTERNAL_ERROR)
 
     async def _segment(self, job: Job) -> None:
-        self._store.begin(job)
+        self.store.begin(job)
         rate = _Rate()
         try:
             segmented: tasks.JobSummary = await self._segmenting.run(
                 job,
                 self._task,
-                self._store.path(job),
+                self.store.path(job),
                 replace(self.options, quality=job.quality),
                 self.limits,
                 seconds=self.limits.job_seconds,
-                report=lambda done, total: self._store.advance(job, done, total, rate(done)),
+                report=lambda done, total: self.store.advance(job, done, total, rate(done)),
             )
         except InputError as error:
-            self._store.finish(job, JobState.failed, str(error))
+            self.store.finish(job, JobState.failed, str(error))
         except WorkerError as error:
             log_event(logging.ERROR, "job", id=job.id, error=error.details)
-            self._store.finish(job, JobState.failed, str(error))
+            self.store.finish(job, JobState.failed, str(error))
         else:
             job.frames_done = job.frames_total = segmented.frames
             job.width, job.height, job.fps = segmented.width, segmented.height, segmented.fps
             job.warning = segmented.warning
-            await asyncio.to_thread(self._store.measure, job)
-            self._store.finish(job, JobState.done)
+            await asyncio.to_thread(self.store.measure, job)
+            self.store.finish(job, JobState.done)
 
     async def _expire(self) -> None:
         while True:
             now = time.time()
-            for job in self._store:
+            for job in self.store:
                 if job.expires is not None and job.expires <= now:
                     await self.remove(job.id, "expired")
             await asyncio.sleep(1)

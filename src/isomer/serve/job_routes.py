@@ -13,6 +13,7 @@ from fastapi import APIRouter, HTTPException, Query, Request, Response, status
 from fastapi import Path as PathParameter
 from fastapi.responses import FileResponse, StreamingResponse
 from pydantic import BaseModel
+from pydantic_core import from_json
 
 from isomer.errors import InputError
 from isomer.option_group import get_options
@@ -21,8 +22,9 @@ from isomer.serve.answers import Route, describe_body, describe_errors
 from isomer.serve.corrections import CorrectionRequest, receive_correction
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.jobs import RANGE, UPLOADED, Job, JobState
-from isomer.serve.upload import get_upload_size, receive_file, receive_form
+from isomer.serve.upload import get_upload_size, receive_bytes, receive_file, receive_form
 
+_MAX_SETTINGS_BYTES = 2**14
 _POLL_SECONDS = 0.25
 COMMENT_SECONDS = 15.0
 """Interval of comments in a stream of events, which keep proxies from closing it."""
@@ -47,6 +49,12 @@ FPS = Annotated[
 Crop = Annotated[str | None, Query(description="X,Y,W,H: process only this part of the frame, in pixels")]
 
 
+class JobList(BaseModel):
+    """All jobs, the newest first."""
+
+    jobs: list[Job]
+
+
 class UploadedBackground(BaseModel):
     """Value of the parameter `background` for an uploaded file."""
 
@@ -69,7 +77,7 @@ def find_finished_job(queue: JobQueue, job_id: str) -> Job:
     return job
 
 
-def create_job_router(queue: JobQueue, root_path: str) -> APIRouter:
+def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIRouter:
     """Create the routes below `/v1/jobs`, except those of results."""
     router = APIRouter(prefix="/v1/jobs", route_class=Route)
     default_quality = QualityName(queue.options.quality)
@@ -112,6 +120,30 @@ def create_job_router(queue: JobQueue, root_path: str) -> APIRouter:
             job.name = await receive_form(request, folder, queue.limits)
         response.headers["Location"] = f"{root_path}/v1/jobs/{job.id}"
         return find_job(queue, job.id)
+
+    async def list_jobs() -> JobList:
+        """List the jobs; only `isomer demo` does."""
+        return JobList(jobs=[find_job(queue, job.id) for job in queue.store][::-1])
+
+    if lists_jobs:
+        router.get("")(list_jobs)
+
+    @router.post(
+        "/{job_id}/settings",
+        status_code=status.HTTP_204_NO_CONTENT,
+        openapi_extra=describe_body("application/json", {"type": "object"}),
+        responses=describe_errors({413: "the settings are too large", 422: "not a JSON object"}),
+    )
+    async def save_settings(job_id: str, request: Request) -> None:
+        """Replace the `settings` of a job, in which a client can keep the choices of its user."""
+        content = await receive_bytes(request, _MAX_SETTINGS_BYTES, queue.limits.upload_seconds)
+        try:
+            settings = from_json(content, allow_inf_nan=False)
+        except ValueError:
+            settings = None
+        if not isinstance(settings, dict):
+            raise InputError("settings: must be a JSON object")
+        queue.store.update(find_job(queue, job_id), settings=settings)
 
     @router.get("/{job_id}")
     async def poll(job_id: str) -> Job:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import logging
 import os
 import shutil
@@ -27,18 +28,22 @@ class JobStore:
 
     def __init__(self, folder: Path, limits: Limits) -> None:
         self.limits = limits
-        self._folder = folder
-        self._max_bytes = limits.storage_mib * 2**20
+        self.folder = folder
+        self.max_bytes = limits.storage_mib * 2**20
         self._reserved_bytes = 0
         self._jobs: dict[str, Job] = {}
         self.metrics = Metrics(
             lambda: self.count(JobState.queued),
             lambda: self.count(JobState.running),
-            lambda: self._stored_bytes,
-            self._max_bytes,
+            lambda: self.stored_bytes,
+            self.max_bytes,
         )
         self._lock = ExitStack()
-        self._lock.enter_context(lock_folder(folder))
+        try:
+            self._lock.enter_context(lock_folder(folder))
+        except InputError as error:
+            problem = str(error).rpartition(";")[0]
+            raise InputError(f"{problem}; stop any other server that uses it, or choose another with --data") from error
 
     def close(self) -> None:
         """Release the folder for another server."""
@@ -50,7 +55,7 @@ class JobStore:
         Jobs of a later version or with a damaged record are left unchanged, and logged.
         """
         jobs = []
-        for folder in self._folder.iterdir():
+        for folder in self.folder.iterdir():
             if not (folder.is_dir() and ID.fullmatch(folder.name)):
                 continue
             if not os.path.lexists(folder / _RECORD):
@@ -88,7 +93,7 @@ class JobStore:
 
     def path(self, job: Job) -> Path:
         """Return the folder of a job."""
-        return self._folder / job.id
+        return self.folder / job.id
 
     def save(self, job: Job) -> None:
         """Replace the record of a job, and log its state."""
@@ -96,6 +101,13 @@ class JobStore:
             temporary.write_text(job.to_json(), encoding="utf-8")
         failure = {} if job.error is None else {"error": job.error}
         log_event(logging.INFO, "job", id=job.id, state=job.state.value, bytes=job.bytes, **failure)
+
+    def update(self, job: Job, **values: object) -> None:
+        """Change fields of a job and save it; if that fails, it stays as it was."""
+        job = self._jobs[job.id]  # `get` returns a copy of a queued one
+        with self.reserve(len(json.dumps(values))):
+            self.save(replace(job, **values))  # type: ignore[arg-type]
+        vars(job).update(values)
 
     def enqueue(self, job: Job) -> None:
         """Mark a job as queued; add it if it is new."""
@@ -128,16 +140,17 @@ class JobStore:
     def end(self, job: Job, state: JobState, error: str | None) -> None:
         """Set the final state of a job without saving it, as on a full disk."""
         job.state, job.error, job.finished = state, error, time.time()
-        job.expires = job.finished + self.limits.retention_seconds
+        job.expires = job.finished + self.limits.retention_seconds if self.limits.retention_seconds else None
 
     @property
-    def _stored_bytes(self) -> int:
+    def stored_bytes(self) -> int:
+        """Size of the files of all jobs."""
         return sum(job.bytes for job in self._jobs.values())
 
     @property
     def free_bytes(self) -> int:
         """Disk space that can be reserved."""
-        return max(0, self._max_bytes - self._stored_bytes - self._reserved_bytes)
+        return max(0, self.max_bytes - self.stored_bytes - self._reserved_bytes)
 
     @contextmanager
     def reserve(self, size: int) -> Iterator[None]:

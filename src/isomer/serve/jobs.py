@@ -59,7 +59,7 @@ class Job:
         created: Time at which the upload was complete.
         started: Time at which the segmentation last began.
         finished: Time at which the state became final.
-        expires: Time at which the job and its files are removed.
+        expires: Time at which the job and its files are removed; None if they stay.
         attempts: Number of times the segmentation has begun; a second one follows a crash of the server.
         position: Position in the queue, from 1; None unless the job is queued.
         frames_done: Number of segmented frames.
@@ -72,6 +72,7 @@ class Job:
         warning: Problem with the video that did not stop its segmentation.
         bytes: Size of all files of the job.
         corrections: Corrections by clients, in order; see `isomer.serve.corrections`.
+        settings: Any JSON object that a client has stored.
     """
 
     id: str = field(default_factory=lambda: secrets.token_urlsafe(16))
@@ -94,6 +95,7 @@ class Job:
     warning: str | None = None
     bytes: int = 0
     corrections: list[dict[str, Any]] = field(default_factory=list)
+    settings: dict[str, Any] = field(default_factory=dict)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the job as in its record and the API; the names of the fields are keys there, and never change."""
@@ -106,7 +108,7 @@ class Job:
     @classmethod
     def from_dict(cls, content: Mapping[str, Any]) -> Job:
         """Create a job from the result of `to_dict`, perhaps that of an earlier version with fewer keys."""
-        values = {"quality": cls.quality, **content}
+        values = {"quality": cls.quality, "settings": {}, **content}
         values |= {"state": JobState(values["state"]), "corrections": _read_corrections(content)}
         return cls(**{key.name: values[key.name] for key in fields(cls)})
 

@@ -9,6 +9,8 @@ from ipaddress import ip_network
 
 from isomer.option_group import OptionGroup, option
 
+_MAX_SECONDS = 2_000_000  # the system cannot wait longer than 2**31 ms
+
 
 def _parse_network(text: str) -> None:
     try:
@@ -39,12 +41,17 @@ class ServerOptions(OptionGroup):
 class Limits(OptionGroup):
     """Limits of the server; each is an option of `isomer serve` and `isomer demo`."""
 
-    queue: int = option(8, "maximum number of waiting jobs", minimum=1)
-    upload_mib: int = option(512, "maximum upload size in MiB", minimum=1)
-    upload_seconds: int = option(300, "maximum upload time in seconds", minimum=1)
-    frames: int = option(3000, "maximum number of frames per video", minimum=1)
-    pixels: int = option(4096 * 2304, "maximum number of pixels per frame", minimum=1)
-    job_seconds: int = option(3600, "maximum time per job in seconds", minimum=1)
-    retention_seconds: int = option(3600, "maximum storage time of a finished job in seconds", minimum=1)
-    storage_mib: int = option(20_480, "maximum disk space in MiB", minimum=1)
-    connections: int = option(128, "maximum number of connections", minimum=1)
+    queue: int = option(8, "maximum number of waiting jobs", minimum=1, maximum=10**6)
+    upload_mib: int = option(512, "maximum upload size in MiB", minimum=1, maximum=2**30)
+    upload_seconds: int = option(300, "maximum upload time in seconds", minimum=1, maximum=_MAX_SECONDS)
+    frames: int = option(3000, "maximum number of frames per video", minimum=1, maximum=10**9)
+    pixels: int = option(4096 * 2304, "maximum number of pixels per frame", minimum=1, maximum=2**30)
+    job_seconds: int = option(3600, "maximum time per job in seconds", minimum=1, maximum=_MAX_SECONDS)
+    retention_seconds: int = option(
+        3600, "storage time of a finished job in seconds, 0 for no limit", minimum=0, maximum=10**10
+    )
+    storage_mib: int = option(20_480, "maximum disk space in MiB", minimum=1, maximum=2**40)
+    connections: int = option(128, "maximum number of connections", minimum=1, maximum=10**6)
+    requests_per_minute: int = option(
+        12_000, "maximum number of requests of a client per minute", minimum=1, maximum=10**9
+    )

@@ -30,6 +30,7 @@ def serve(
     *,
     token: str | None = None,
     opens_browser: bool = False,
+    lists_jobs: bool = False,
 ) -> None:
     """Run the server until it is interrupted.
 
@@ -41,6 +42,7 @@ def serve(
         token: Token that clients must send as `Authorization: Bearer <token>`, except for the page and `/health`; None
             for no token.
         opens_browser: Open the page in the browser.
+        lists_jobs: Let every client list the jobs, on the machine of a single user.
 
     Raises:
         InputError: The extra is missing, the port is taken, the folder cannot be used, or there is no such model.
@@ -66,6 +68,7 @@ def serve(
             names=server.name,
             root_path=server.root_path.rstrip("/"),
             proxies=[ip_network(text) for text in server.forwarded_allow_ips],
+            lists_jobs=lists_jobs,
         )
         config = create_config(app, limits.connections)
         url = f"http://{f'[{host}]' if ':' in host else host}:{bound.getsockname()[1]}"
@@ -83,7 +86,7 @@ def serve(
                 threading.Thread(target=webbrowser.open, args=(url,), daemon=True).start()
             await uvicorn.Server(config).serve(sockets=[bound])
 
-        # An exit, unlike the signal, lets the command remove its temporary folder.
+        # An exit, unlike the signal, releases the folder and ends with code 0.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
         with suppress(KeyboardInterrupt):
             asyncio.run(run())

@@ -120,15 +120,6 @@ OUTPUT_FORMATS = {
     "cutout": OutputFormat(
         render_cutout, open_vp9, "_cutout.webm", "VP9 video of the object with a transparent background"
     ),
-    "cutout-webp": OutputFormat(
-        render_cutout,
-        open_transparent_webp,
-        "_cutout.webp",
-        "animated WebP of the object, transparent, at most 720 pixels and 30 fps",
-    ),
-    "cutout-gif": OutputFormat(
-        render_cutout, open_transparent_gif, "_cutout.gif", "the same as a GIF, with hard edges"
-    ),
     "cutouts": OutputFormat(
         render_cutout, open_png_folder, "_cutouts", "folder of RGBA PNGs of the object, with straight alpha"
     ),
@@ -175,6 +166,15 @@ OUTPUT_FORMATS = {
         open_webp,
         "_preview.webp",
         "small WebP of the overlay, at most 480 pixels and 10 frames per second",
+    ),
+    "cutout-webp": OutputFormat(
+        render_cutout,
+        open_transparent_webp,
+        "_cutout.webp",
+        "animated WebP of the object, transparent, at most 720 pixels and 30 fps",
+    ),
+    "cutout-gif": OutputFormat(
+        render_cutout, open_transparent_gif, "_cutout.gif", "the same as a GIF, with hard edges"
     ),
     "zip": OutputFormat(render_mask, PNGZipWriter, "_masks.zip", "zip of the PNGs of masks"),
     "palette": OutputFormat(
