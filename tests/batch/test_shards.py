@@ -120,8 +120,9 @@ def test_shards_pair_the_same_frames_as_the_whole_video_for_any_motion_and_cuts(
     max_step, key_interval = reach
     BatchOptions(max_step=max_step, key_interval=key_interval, shard=max_frames)  # must not raise
     colors = np.random.default_rng(seed).integers(0, 255, (len(cuts) + 1, 1, 1, 3), np.uint8)
+    scenes = colors // 2 + np.random.default_rng(seed).integers(0, 32, (len(colors), 16, 16, 3), np.uint8)
     shots = np.searchsorted(sorted(cuts), np.arange(120), side="right")
-    frames = [Frame(i, np.broadcast_to(colors[s], (16, 16, 3)).copy(), i / 24, "") for i, s in enumerate(shots)]
+    frames = [Frame(i, scenes[s], i / 24, "") for i, s in enumerate(shots)]
 
     def find_pairs(shard: Shard, earlier_pairs: list[int]) -> list[int]:
         flow = RecordingFlow(RandomFlow(seed, np.hypot(16, 16)), key_interval)

@@ -57,7 +57,8 @@ def test_timecodes_count_frames(timecode: str, fps: Fraction, count: int, expect
     [
         (1, 2, 4, [2, 3, 4]),
         (1, "0.2s", "0.5s", [2, 3, 4]),
-        (1, "0.21s", None, [3, 4, 5, 6]),
+        (1, "0.21s", None, [2, 3, 4, 5, 6]),
+        (1, "0.26s", None, [3, 4, 5, 6]),
         (2, "1", "5", [1, 3, 5]),
         (3, None, "0.5s", [0, 3]),
         (1, 5, 99, [5, 6]),

@@ -11,7 +11,7 @@ from isomer.objects.tracked_object import FrameTime
 
 CUT = 15
 NOISE = np.random.default_rng(0).integers(0, 90, (32, 48, 3), np.uint8)
-FRAMES = [Frame(2 * n, np.roll(NOISE, n, 1) + 150 * (n >= CUT), n / 24, str(n)) for n in range(40)]
+FRAMES = [Frame(2 * n, np.roll(NOISE if n < CUT else ~NOISE, n, 1), n / 24, str(n)) for n in range(40)]
 TIMES = [FrameTime(frame.index, frame.time) for frame in FRAMES]
 
 

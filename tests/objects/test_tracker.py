@@ -266,10 +266,9 @@ def test_a_cut_in_the_video_ends_all_objects() -> None:
 
 
 def two_shots(count: int) -> Iterator[SegmentedFrame]:
-    """Yield frames whose color changes halfway, which makes a cut."""
+    """Yield frames that turn into a green negative halfway, which makes a cut."""
     for result in textured_frames([Box(moving_from(60, 48, 3), 30, 30), Box(fixed_at(200, 100), 40, 40)], count):
-        shade = np.uint8([1, 1, 1] if result.index < count // 2 else [0, 1, 0])
-        yield replace(result, image=result.image * shade)
+        yield result if result.index < count // 2 else replace(result, image=~result.image * np.uint8([0, 1, 0]))
 
 
 class _RedBackend:

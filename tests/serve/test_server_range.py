@@ -78,7 +78,7 @@ def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     [
         ("fps=0", "must be a number above 0"),
         ("start=3&end=2", "must be later"),
-        ("start=9", "no frames from 9 s on"),
+        ("start=9", "has no frame from 9.0s"),
         ("start=x", "start=x"),
         ("end=inf", "end="),
         ("crop=1,2,3", "crop=1,2,3: must be X,Y,W,H"),

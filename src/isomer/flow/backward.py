@@ -10,9 +10,9 @@ from typing import TypeVar
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow.cuts import split_into_shots
 from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import Flow
-from isomer.flow.key_frames import split_into_shots
 from isomer.media import Frame
 
 _AnyFrame = TypeVar("_AnyFrame", bound=Frame)

@@ -6,24 +6,15 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import groupby, islice
 from operator import itemgetter
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
-import cv2
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.flow.color import motion_scale
+from isomer.flow.cuts import split_into_shots
 from isomer.flow.estimator import Flow, FlowEstimator
 from isomer.media import Frame
 
-_AnyFrame = TypeVar("_AnyFrame", bound=Frame)
-
-_CUT_DISTANCE = 0.2
-"""Bhattacharyya distance between the color histograms of two frames above which there is a cut.
-
-Neighboring frames of six DAVIS sequences stay below 0.06, frames four apart below 0.14; the first frames of 14 videos
-are 0.29 or more apart.
-"""
 _SLOW, _FAST = 1 / 256, 1 / 64
 """Speed of the fastest pixels, as a fraction of the diagonal, below which the temporal step doubles, because the colors
 of the flow fade (see `motion_scale`), and above which it halves."""
@@ -93,26 +84,6 @@ def frames_with_flow(
     """Yield every frame with its flow, as `select_key_frames` with `key_interval=1`."""
     for motion in select_key_frames(frames, estimator, max_step):
         yield motion.frame, motion.flows[0]
-
-
-def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _AnyFrame]]:
-    """Yield (shot, position, frame) for every frame; a new shot starts at every cut."""
-    shot = 0
-    previous = None
-    for position, frame in enumerate(frames):
-        histogram = _compute_histogram(frame.image)
-        if previous is not None and cv2.compareHist(previous, histogram, cv2.HISTCMP_BHATTACHARYYA) > _CUT_DISTANCE:
-            shot += 1
-        previous = histogram
-        yield shot, position, frame
-
-
-def _compute_histogram(image: NDArray[np.uint8]) -> NDArray[np.float32]:
-    """Return the 8x8x8 color histogram of an RGB image [H, W, 3], computed on a thumbnail."""
-    sampled = cv2.resize(image, (192, 192), interpolation=cv2.INTER_NEAREST)  # averaging all pixels takes far longer
-    thumbnail = cv2.resize(sampled, (96, 96), interpolation=cv2.INTER_AREA)
-    histogram = cv2.calcHist([thumbnail], [0, 1, 2], None, [8, 8, 8], [0, 256] * 3)
-    return cv2.GaussianBlur(histogram.reshape(8, 64), (3, 3), 0).astype(np.float32, copy=False)
 
 
 def _process_shot(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
@@ -57,9 +57,29 @@ class Source(Protocol):
 
 
 class FrameSource(Source, Protocol):
-    """A video or a folder of images; each iteration reads the frames again, with one in memory at a time."""
+    """A video or a folder of images; each iteration reads the frames again, with one in memory at a time.
+
+    A source may also have `seek(index, time)`, which returns the same frames as `seek_frames` but takes less time.
+    """
 
     def __iter__(self) -> Iterator[Frame]: ...
+
+
+def read_frames(source: Iterable[Frame], start: int = 0, stop: int | None = None) -> Iterator[Frame]:
+    """Yield the frames with `start <= index < stop`, as iteration gives them; seek if the source can."""
+    for frame in seek_frames(source, start):
+        if stop is not None and frame.index >= stop:
+            return
+        yield frame
+        if frame.index + 1 == stop:
+            return
+
+
+def seek_frames(source: Iterable[Frame], index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+    """Return the frames that have at least this index and do not end before this time; seek if the source can."""
+    if (index or time) and (seek := getattr(source, "seek", None)):
+        return cast("Iterator[Frame]", seek(index, time))
+    return (frame for frame in source if frame.index >= index and frame.time + frame.duration >= time)
 
 
 def pixel_aspect(source: object) -> Fraction:

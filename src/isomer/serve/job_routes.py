@@ -111,7 +111,8 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         if end is not None and end <= start:
             raise InputError(f"end={end:g}: must be later than start={start:g}")
         VideoOptions(fps=fps, crop=crop)
-        stated: dict[str, object] = {"start": start, "end": end} if start > 0 or end is not None else {}
+        excerpt: dict[str, object] = {"start": start, "end": end, "keeps_held_frame": True}
+        stated = excerpt if start > 0 or end is not None else {}
         stated |= {name: value for name, value in {"fps": fps, "crop": crop}.items() if value}
         async with queue.upload(get_upload_size(request, queue.limits)) as (job, folder):
             job.quality = quality.value

@@ -22,7 +22,7 @@ from isomer.errors import InputError
 from isomer.files import FileTransaction
 from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, RenderOptions, open_output
 from isomer.media.images.files import encode_image
-from isomer.media.reading.sampling import FrameRange
+from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.stream import write_frames
 from isomer.objects.contact_sheet import thumbnails
 from isomer.objects.corrections import Correction, EditedMaps
@@ -166,7 +166,7 @@ class _ResultWriter:
         """Write a zip with the two files of a project."""
         if self.source.path.is_dir():
             raise InputError("project: needs a video, but the job has images; submit a video")
-        if isinstance(self.source, FrameRange):
+        if isinstance(self.source, SampledFrames):
             raise InputError("project: needs a whole video, but the job has a part of one; submit the whole video")
         request = self.request
         project = self.path.with_name((Path(request.name).stem or "video") + SUFFIX)

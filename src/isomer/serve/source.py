@@ -11,8 +11,9 @@ from typing import Any
 
 from isomer.errors import InputError
 from isomer.media import Frame, FrameSource, open_frames
+from isomer.media.frame import seek_frames
 from isomer.media.reading.demux import open_container
-from isomer.media.reading.sampling import FrameRange, SampledFrames
+from isomer.media.reading.sampling import SampledFrames
 from isomer.serve.jobs import RANGE
 from isomer.serve.options import Limits
 
@@ -22,7 +23,13 @@ def open_upload(folder: Path, limits: Limits, *, audio: bool = False, image16: b
     images, stated = folder / "frames", _read_stated(folder)
     path = images if images.is_dir() else folder / "video"
     source = open_frames(path, limits.pixels, fps=stated.get("fps"), audio=audio, deep=image16)
-    return FrameRange(source, stated["start"], stated["end"]) if "start" in stated else source
+    if "start" not in stated:
+        return source
+    start: str | int = f"{stated['start']}s"
+    if not stated.get("keeps_held_frame"):  # a stored job whose results begin with the next frame
+        earliest = max(0, stated["start"] - 0.001)
+        start = next((frame.index for frame in seek_frames(source, time=earliest) if frame.time >= earliest), start)
+    return SampledFrames(source, start=start, end=stated["end"] and f"{stated['end']}s", renumber=True)
 
 
 def read_crop(folder: Path) -> str | None:

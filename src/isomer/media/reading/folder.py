@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections import Counter
 from collections.abc import Iterator
@@ -56,11 +57,19 @@ class FolderSource:
 
     def __iter__(self) -> Iterator[Frame]:
         """Yield the images; raises InputError at one that cannot be decoded."""
-        for index, file in enumerate(self.files):
-            image = read_image(file, self._max_pixels)
-            self._check_size(file, (image.shape[1], image.shape[0]))  # not all headers state it
-            load_image16 = partial(read_image16, file, self._max_pixels) if self._deep and has_16_bits(file) else None
-            yield Frame(index, image, float(index / self.fps), file.stem, float(1 / self.fps), load_image16)
+        return self.seek()
+
+    def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+        """Yield the images from an index and a time on; see `seek_frames`."""
+        for position in range(max(index, math.ceil(time * self.fps) - 1), len(self.files)):
+            yield self._read(position)
+
+    def _read(self, index: int) -> Frame:
+        file = self.files[index]
+        image = read_image(file, self._max_pixels)
+        self._check_size(file, (image.shape[1], image.shape[0]))  # not all headers state it
+        load_image16 = partial(read_image16, file, self._max_pixels) if self._deep and has_16_bits(file) else None
+        return Frame(index, image, float(index / self.fps), file.stem, float(1 / self.fps), load_image16)
 
     def _check_size(self, file: Path, size: tuple[int, int]) -> None:
         if size != self.size:

@@ -1,4 +1,4 @@
-"""The selected frames of a video."""
+"""The selected frames of a video: an excerpt, every n-th frame, or both."""
 
 from __future__ import annotations
 
@@ -6,130 +6,129 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 from fractions import Fraction
-from functools import cached_property, partial
-from itertools import dropwhile, islice, takewhile
+from functools import cached_property
+from itertools import islice
 
 from isomer.errors import InputError
-from isomer.media.frame import Frame, FrameSource, get_audio, get_source_color_space, get_timecode, pixel_aspect
+from isomer.media.frame import (
+    Frame,
+    FrameSource,
+    get_audio,
+    get_source_color_space,
+    get_timecode,
+    pixel_aspect,
+    seek_frames,
+)
 from isomer.media.reading.audio import AudioSource
 from isomer.media.reading.timestamps import advance_timecode
 from isomer.object_selector import FrameReference, parse_time
 
 _TOLERANCE = 0.001  # seconds by which a frame may miss a time: many formats round time stamps to milliseconds
-
-
-class FrameRange:
-    """The frames of a source from one time to another, in seconds since its first frame, numbered and timed anew.
-
-    Iterating raises InputError if there are no such frames.
-    """
-
-    def __init__(self, source: FrameSource, start: float = 0.0, end: float | None = None):
-        self._source, self._start, self._end = source, start, end
-        self.path, self.size, self.fps = source.path, source.size, source.fps
-        self.count = source.count
-        if source.count is not None:
-            last = source.count if end is None else min(source.count, round(end * source.fps))
-            self.count = max(0, last - round(start * source.fps))
-        self.pixel_aspect = pixel_aspect(source)
-        self.tags = get_source_color_space(source)
-
-    @property
-    def audio(self) -> AudioSource | None:
-        """Audio of the same time."""
-        audio = get_audio(self._source)
-        return audio and audio.trim(self._start, math.inf if self._end is None else self._end)
-
-    def __iter__(self) -> Iterator[Frame]:
-        """Yield the frames."""
-        first: tuple[int, float] | None = None
-        for frame in self._source:
-            if frame.time < self._start - _TOLERANCE:
-                continue
-            if self._end is not None and frame.time >= self._end - _TOLERANCE:
-                break
-            first = first or (frame.index, frame.time)
-            index = frame.index - first[0]
-            name = f"{index:05d}" if frame.name == f"{frame.index:05d}" else frame.name
-            yield replace(frame, index=index, time=frame.time - first[1], name=name)
-        if first is None:
-            raise InputError(f"{self.path}: has no frames from {self._start:g} s on; choose an earlier start")
+_MAX_SHIFT = 0.05
+"""Seconds by which the start or end of an excerpt moves to that of a frame. A frame that is held longer is cut."""
 
 
 class SampledFrames:
-    """Selected frames of a source; itself a source, which streams them anew in each iteration.
+    """Selected frames of a source, with their audio; itself a source, which streams them anew in each iteration.
 
-    Frames keep the index and the time that they have in the source, and last until the next selected frame.
+    Frames keep the index and the time that they have in the source, and last until the next selected frame. A frame
+    that is held at a start or end time, as in screen recordings, is shortened to the part within the excerpt.
 
     Args:
         source: Frames of the whole video.
         stride: Distance between selected frames.
         start: First frame, as a time ("12.5s") or an index (300); None for the first of the source.
         end: Last frame, as an index, or the time at which it ends; None for the last of the source.
+        renumber: Whether indices and times start at 0, as if the excerpt were the whole video.
 
     Raises:
         InputError: Fewer than two frames are selected; motion needs two.
     """
 
     def __init__(
-        self, source: FrameSource, stride: int = 1, start: str | int | None = None, end: str | int | None = None
+        self,
+        source: FrameSource,
+        stride: int = 1,
+        start: str | int | None = None,
+        end: str | int | None = None,
+        *,
+        renumber: bool = False,
     ):
         self.path, self.size, self.fps = source.path, source.size, source.fps
         self.pixel_aspect, self.tags = pixel_aspect(source), get_source_color_space(source)
-        self._source, self._stride = source, stride
-        self._start = None if start is None else parse_time(str(start))
-        self._end = None if end is None else parse_time(str(end))  # the first frame that is left out
-        if self._end and self._end.is_index:
-            self._end = FrameReference(self._end.value + 1, is_index=True)
-        frames = self._select()
-        first = list(islice(frames, 2))
-        if len(first) < 2:
-            count = "only one frame" if first else "no frame"
-            selection = "" if stride == 1 else f" at a stride of {stride}"
-            selection += "" if start is None else f" from {start}"
-            selection += "" if end is None else f" to {end}"
-            problem = f"{source.path}: has {count}{selection}"
-            if selection and not first and source.count:
-                raise InputError(f"{problem}; it is {float(source.count / source.fps):.1f} s long")
-            raise InputError(f"{problem}; motion needs at least two")
-        self._first_time = first[0].time
+        self._source, self._stride, self._renumber = source, stride, renumber
+        first = FrameReference(0, is_index=True) if start is None else parse_time(str(start))
+        last = FrameReference(math.inf, is_index=False) if end is None else parse_time(str(end))
+        self._start_time = 0.0 if first.is_index else first.value
+        self._end_index, self._end_time = (last.value, math.inf) if last.is_index else (math.inf, last.value)
+        frames = _sample(stride, self.fps, self._trim(int(first.value) if first.is_index else 0, self._start_time))
+        opened = list(islice(frames, 2))
+        if len(opened) < 2:
+            raise InputError(self._explain_too_few(len(opened), start, end))
+        self._first_index, self._first_time = opened[0].index, opened[0].time
         timecode = get_timecode(source)
         self.timecode = timecode and advance_timecode(timecode, self.fps, round(self._first_time * self.fps))
-        self.count = self._estimate_count(first[0].index)
-        self._opened: Iterator[Frame] | None = chain_frames(first, frames)
-
-    def _estimate_count(self, first: int) -> int | None:
-        """Return the number of frames from the one with the index `first`; None if unknown."""
-        count = self._source.count
-        if self._end is not None:
-            end = int(self._end.value) if self._end.is_index else math.ceil(self._end.value * self.fps)
-            count = end if count is None else min(count, end)
-        return None if count is None else max(0, -((first - count) // self._stride))
+        self.count = self._estimate_count()
+        self._opened: Iterator[Frame] | None = chain_frames(opened, frames)
 
     @cached_property
     def audio(self) -> AudioSource | None:
         """Audio from the first to the last selected frame."""
         audio = get_audio(self._source)
-        if audio is None or (self._start is None and self._end is None):
+        if audio is None or (self._first_time == 0 and self._end_index == self._end_time):
             return audio
-        end = self._end or FrameReference(math.inf, is_index=False)
-        return audio.trim(self._first_time, float(end.value / self.fps) if end.is_index else end.value)
+        if self._end_index == math.inf:
+            return audio.trim(self._first_time, self._end_time)
+        following = next(seek_frames(self._source, int(self._end_index) + 1), None)
+        return audio.trim(self._first_time, following.time if following else math.inf)
 
     def __iter__(self) -> Iterator[Frame]:
         opened, self._opened = self._opened, None
-        return opened or self._select()
+        return self._number(opened) if opened else self.seek()
 
-    def _select(self) -> Iterator[Frame]:
-        frames = iter(self._source)
-        if self._end is not None:
-            frames = takewhile(partial(_is_before, self._end), frames)
-        if self._start is not None:
-            frames = dropwhile(partial(_is_before, self._start), frames)
-        return _sample(self._stride, self.fps, frames)
+    def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+        """Return the selected frames from an index and a time on; see `seek_frames`."""
+        skipped = max(0, index if self._renumber else index - self._first_index)
+        first = self._first_index + math.ceil(skipped / self._stride) * self._stride
+        return seek_frames(self._number(_sample(self._stride, self.fps, self._trim(first, 0.0))), time=time)
 
+    def _trim(self, index: int, time: float) -> Iterator[Frame]:
+        """Yield all frames of the excerpt from an index and a time on."""
+        for frame in seek_frames(self._source, index, max(0.0, time - _TOLERANCE)):
+            if frame.index > self._end_index or frame.time >= self._end_time - _TOLERANCE:
+                return
+            start, end = frame.time, frame.time + frame.duration
+            if start < self._start_time - _TOLERANCE:
+                if end < self._start_time + _MAX_SHIFT + _TOLERANCE:
+                    continue
+                start = self._start_time
+            if end > self._end_time + _MAX_SHIFT + _TOLERANCE:
+                yield replace(frame, time=start, duration=self._end_time - start)
+            else:
+                yield frame if start == frame.time else replace(frame, time=start, duration=end - start)
 
-def _is_before(reference: FrameReference, frame: Frame) -> bool:
-    return frame.index < reference.value if reference.is_index else frame.time < reference.value - _TOLERANCE
+    def _number(self, frames: Iterator[Frame]) -> Iterator[Frame]:
+        return map(self._renumber_frame, frames) if self._renumber else frames
+
+    def _renumber_frame(self, frame: Frame) -> Frame:
+        index = frame.index - self._first_index
+        name = f"{index:05d}" if frame.name == f"{frame.index:05d}" else frame.name
+        return replace(frame, index=index, time=frame.time - self._first_time, name=name)
+
+    def _estimate_count(self) -> int | None:
+        """Return the number of selected frames; None if unknown."""
+        total = math.inf if self._source.count is None else self._source.count
+        end = min(total, self._end_index + 1, (self._end_time - _TOLERANCE) * float(self.fps))
+        return None if end == math.inf else max(2, math.ceil((math.ceil(end) - self._first_index) / self._stride))
+
+    def _explain_too_few(self, count: int, start: str | int | None, end: str | int | None) -> str:
+        selection = "" if self._stride == 1 else f" at a stride of {self._stride}"
+        selection += "" if start is None else f" from {start}"
+        selection += "" if end is None else f" to {end}"
+        problem = f"{self.path}: has {'only one frame' if count else 'no frame'}{selection}"
+        if selection and not count and (total := self._source.count):
+            return f"{problem}; it is {float(total / self.fps):.1f} s long, with frames 0 to {total - 1}"
+        return f"{problem}; motion needs at least two"
 
 
 def chain_frames(first: list[Frame], frames: Iterator[Frame]) -> Iterator[Frame]:

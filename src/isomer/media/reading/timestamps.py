@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from fractions import Fraction
 
 from av import Packet, VideoFrame
@@ -107,11 +108,22 @@ class FrameTimestamps:
         """Time of the first frame on the clock of the file, in seconds; 0 before it is read."""
         return (self._first or 0.0) * self._tick
 
+    def skip(self, stamps: Iterable[int]) -> None:
+        """Continue after frames that were not decoded, given the time stamps of the first and of the last few."""
+        for stamp in stamps:
+            self._advance(stamp)
+
     def read(self, picture: VideoFrame) -> tuple[float, float]:
         """Return the time of the next frame since the first, strictly increasing, and its duration, both in seconds."""
         stamp = self._select_stamp(picture)
         if stamp is None:
             stamp = self._stamp + self._step  # 0 for the first frame
+        interval = self._advance(stamp)
+        self._step = self._duration(picture, interval) or interval or self._interval
+        return self._time, self._round(self._step * self._tick) or self._step * self._tick
+
+    def _advance(self, stamp: float) -> float:
+        """Compute the time of the next frame; return the ticks since the frame before."""
         if self._first is None:
             self._first = self._stamp = stamp
         interval, self._stamp = max(stamp - self._stamp, 0), stamp
@@ -121,8 +133,7 @@ class FrameTimestamps:
             is_near = interval > 0 and self._time - time <= 1.001 * self._tick  # the previous time was rounded up to it
             time = self._time + (self._tick / 2 if is_near else self._step * self._tick)
         self._time = time
-        self._step = self._duration(picture, interval) or interval or self._interval
-        return self._time, self._round(self._step * self._tick) or self._step * self._tick
+        return interval
 
     def _duration(self, picture: VideoFrame, interval: float) -> float:
         """Return the duration that a frame states, in ticks; 0 if it states none."""

@@ -55,13 +55,13 @@ class TruncationCheck:
 
     def __init__(self, container: InputContainer, stream: VideoStream) -> None:
         self._container, self._stream = container, stream
-        self._count = 0
+        self.count = 0  # packets of the stream that were read or skipped
         self._ends: dict[int, int] = {}  # end of the last packet by stream, in ticks
 
     def add(self, packet: Packet[Stream]) -> None:
         """Record a packet that was read."""
         index, stamp = packet.stream_index, packet.dts if packet.pts is None else packet.pts
-        self._count += index == self._stream.index
+        self.count += index == self._stream.index
         if stamp is not None:
             end = stamp + (packet.duration or 0)
             self._ends[index] = max(end, self._ends.get(index, end))
@@ -72,7 +72,7 @@ class TruncationCheck:
         if container.format.name == _MATROSKA:
             return _is_segment_truncated(Path(container.name))
         end = _stated_end(container, stream)
-        has_all_frames = 0 < stream.frames <= self._count
+        has_all_frames = 0 < stream.frames <= self.count
         if end is None or container.format.name not in _WITH_LENGTH or has_all_frames:
             return False
         indices = self._ends if stream.duration is None else [stream.index]

@@ -6,7 +6,6 @@ import os
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from fractions import Fraction
 from functools import cached_property, partial
 from pathlib import Path
@@ -33,7 +32,8 @@ from isomer.media.reading.demux import (
     warn_unused_fps,
 )
 from isomer.media.reading.geometry import FrameGeometry, read_cropping
-from isomer.media.reading.timestamps import FrameTimestamps, PacketTimestamps
+from isomer.media.reading.packets import EntryPoint, create_index, read_packets, seek_packets
+from isomer.media.reading.timestamps import FrameTimestamps
 from isomer.media.reading.truncation import TruncationCheck, mean_rate, stated_count
 
 _MAX_PIXEL_ASPECT = 4
@@ -45,6 +45,10 @@ _MAX_THREADS = 16  # frames that FFmpeg decodes at once
 
 class DamagedVideoWarning(UserWarning):
     """A part of a video could not be decoded; the message states how many frames were."""
+
+
+class _MisleadingIndexError(Exception):
+    """The frames after an entry point are not those that the packets promised."""
 
 
 class VideoSource:
@@ -86,7 +90,7 @@ class VideoSource:
         # Threads that decode several frames at once take longer for the first one.
         with _open(self.path, self._max_pixels, ThreadType.SLICE) as (container, stream):
             cropping = read_cropping(container, stream)  # before decoding, see `describe`
-            pictures = self._decode(container, stream, TruncationCheck(container, stream))
+            pictures = self._decode(container, stream)
             picture = next((picture for picture in pictures if picture is not None), None)
             if picture is None:
                 raise InputError(f"{self.path}: no frame can be decoded; the file is damaged")
@@ -109,6 +113,7 @@ class VideoSource:
             timestamps.read(picture)
             self._start = timestamps.start
             self.count = stated_count(container, stream)
+            self._index = create_index(self.path, max_pixels, container, stream, picture)
 
     @cached_property
     def audio(self) -> AudioSource | None:
@@ -117,25 +122,48 @@ class VideoSource:
 
     def __iter__(self) -> Iterator[Frame]:
         """Yield the frames that can be decoded; warn at the end (DamagedVideoWarning) if some cannot."""
+        return self.seek()
+
+    def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+        """Yield the frames from an index and a time on, decoding as few before them as possible; see `seek_frames`."""
+        entry = self._index.find_entry(index, time) if self._index and (index or time) else None
+        if entry is not None:
+            try:
+                yield from self._read(entry, index, time)
+                return
+            except _MisleadingIndexError:
+                self._index = None
+        yield from self._read(None, index, time)
+
+    def _read(self, entry: EntryPoint | None, first_index: int, first_time: float) -> Iterator[Frame]:
+        """Decode from an entry point or from the start; yield the frames from an index and a time on."""
         to_rgb = RGBConverter(*self._decoded_size, alpha=self._alpha)
-        count = 0
+        timestamps = FrameTimestamps(self._time_base, self.fps)
+        timestamps.skip(entry.earlier_stamps if entry else ())
+        count = entry.index if entry else 0
         damaged_at: int | None = None
-        last: Frame | None = None  # waits for the time of the next frame, which is its end
+        last: tuple[VideoFrame, float, float] | None = None  # waits for the time of the next frame, which is its end
+        has_started = False
         with _open(self.path, self._max_pixels) as (container, stream):
-            truncation, timestamps = TruncationCheck(container, stream), FrameTimestamps(self._time_base, self.fps)
-            for picture in self._decode(container, stream, truncation):
+            for picture in self._decode(container, stream, entry):
                 if picture is None:
                     damaged_at = count if damaged_at is None else damaged_at
+                    self._index = None  # it counts the frames that are lost
                     continue
+                if self._index and not self._index.agrees(count, picture.pts):
+                    self._index = None
+                if entry and not has_started and self._index is None:
+                    raise _MisleadingIndexError
                 time, duration = timestamps.read(picture)
-                if last is not None:
-                    yield replace(last, duration=time - last.time)
-                image = self._geometry.apply(to_rgb(picture))
-                load_image16 = partial(self._load_image16, picture) if self._has_16_bits else None
-                last = Frame(count, image, time, f"{count:05d}", duration, load_image16)
+                if last and count > first_index and time >= first_time:
+                    has_started = True
+                    yield self._to_frame(to_rgb, count - 1, last[0], last[1], time - last[1])
+                last = picture, time, duration
                 count += 1
-            if last is not None:
-                yield last
+            if entry and last is None:
+                raise _MisleadingIndexError
+            if last and count > first_index and last[1] + last[2] >= first_time:
+                yield self._to_frame(to_rgb, count - 1, *last)
         if damaged_at is not None:
             what = f"those {count}" if damaged_at == count else f"the {count} that decode"
             warnings.warn(
@@ -144,25 +172,37 @@ class VideoSource:
                 stacklevel=2,
             )
 
+    def _to_frame(self, to_rgb: RGBConverter, index: int, picture: VideoFrame, time: float, duration: float) -> Frame:
+        load_image16 = partial(self._load_image16, picture) if self._has_16_bits else None
+        return Frame(index, self._geometry.apply(to_rgb(picture)), time, f"{index:05d}", duration, load_image16)
+
     def _load_image16(self, picture: VideoFrame) -> Image16:
         converter = RGBConverter(*self._decoded_size)
         return Image16(self._geometry.apply(converter.to_image16(picture)), self.tags)
 
     def _decode(
-        self, container: InputContainer, stream: VideoStream, truncation: TruncationCheck
+        self, container: InputContainer, stream: VideoStream, entry: EntryPoint | None = None
     ) -> Iterator[VideoFrame | None]:
         """Yield every frame that can be decoded, and None for a gap, also at the end of a truncated file."""
         decoder = _create_decoder(stream, self._alpha)
+        truncation = TruncationCheck(container, stream)
+        packets = read_packets(container, stream, truncation)
+        if entry is not None:
+            self._decode_packet(decoder, next(packets, None))  # only the first packet may have some of the settings
+            decoder.flush_buffers()
+            packets = seek_packets(container, stream, truncation, packets, entry)
         is_gap = has_failed = False
         packet_count = frame_count = 0
-        for packet in _packets(container, stream, truncation):
+        for packet in packets:
             if packet is not None and packet.has_sidedata("encryption_info"):
                 raise InputError(f"{self.path}: {ENCRYPTED}")
             pictures = None if packet is None else self._decode_packet(decoder, packet)
+            is_leading = entry is not None and packet is not None and entry.follows(packet.pts)
             if pictures is None:
-                is_gap = has_failed = True
+                is_gap, has_failed = is_gap or not is_leading, has_failed or not is_leading
                 continue
-            packet_count += packet is not None and not packet.is_discard
+            pictures = _from_entry(pictures, entry)
+            packet_count += packet is not None and not packet.is_discard and not is_leading
             if is_gap and pictures:
                 is_gap = False
                 yield None
@@ -170,22 +210,23 @@ class VideoSource:
             yield from pictures
         delayed = self._decode_packet(decoder, None)  # frames that the decoder still has, from before any gap
         has_failed |= delayed is None
-        frame_count += len(delayed or ())
-        yield from delayed or ()
+        pictures = _from_entry(delayed or [], entry)
+        frame_count += len(pictures)
+        yield from pictures
         # Many packets without a frame hold fields or hidden frames. A few can also be lost behind damage near the end.
         may_be_lost = has_failed or packet_count - frame_count <= _MAX_THREADS
         if may_be_lost and frame_count < packet_count and stream.thread_type is ThreadType.AUTO:
-            yield from self._decode_rest(frame_count)
+            yield from self._decode_rest(entry, frame_count)
         elif is_gap or delayed is None or truncation.is_truncated():
             yield None
 
-    def _decode_rest(self, skipped: int) -> Iterator[VideoFrame | None]:
+    def _decode_rest(self, entry: EntryPoint | None, skipped: int) -> Iterator[VideoFrame | None]:
         """Yield the frames after the first `skipped` ones, decoded one by one.
 
         If several frames are decoded at once, an error near the end of the file loses all that follow.
         """
         with _open(self.path, self._max_pixels, ThreadType.SLICE) as (container, stream):
-            for picture in self._decode(container, stream, TruncationCheck(container, stream)):
+            for picture in self._decode(container, stream, entry):
                 if skipped > 0:
                     skipped -= picture is not None
                 else:
@@ -223,6 +264,11 @@ def _open(
         yield container, stream
 
 
+def _from_entry(pictures: list[VideoFrame], entry: EntryPoint | None) -> list[VideoFrame]:
+    """Leave out frames that are shown before an entry point but stored behind it: they need earlier frames."""
+    return [picture for picture in pictures if entry is None or not entry.follows(picture.pts)]
+
+
 def _create_decoder(stream: VideoStream, alpha: bool) -> VideoCodecContext:
     """Return the decoder of the stream, or another one if that ignores the requested alpha channel."""
     name = _ALPHA_DECODERS.get(stream.codec_context.name) if stream.metadata.get("alpha_mode") == "1" else None
@@ -232,32 +278,3 @@ def _create_decoder(stream: VideoStream, alpha: bool) -> VideoCodecContext:
     assert isinstance(decoder, VideoCodecContext)
     decoder.options = stream.codec_context.options
     return decoder
-
-
-def _packets(
-    container: InputContainer, stream: VideoStream, truncation: TruncationCheck
-) -> Iterator[Packet[Stream] | None]:
-    """Yield the packets of a stream with repaired time stamps, and None for one that is unreadable or truncated."""
-    timestamps = PacketTimestamps(container)
-    suspect: Packet[Stream] | None = None
-    try:
-        for packet in container.demux():
-            if not packet.size:  # repeats the last frame, or is PyAV's mark of the end
-                continue
-            truncation.add(packet)
-            timestamps.repair(packet)
-            if suspect is not None:
-                yield suspect
-                suspect = None
-            if packet.stream is not stream:
-                continue
-            if packet.is_corrupt:  # only suspected by the demuxer, unless it is the last packet of a truncated file
-                suspect = packet
-            else:
-                yield packet
-    except IndexError:  # PyAV before 19, behind the last packet, if streams were added midway
-        pass
-    except av.error.FFmpegError:
-        yield None
-    if suspect is not None:
-        yield None

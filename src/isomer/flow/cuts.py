@@ -1,0 +1,115 @@
+"""Find the cuts of a video. A flash or a fade is no cut."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterable, Iterator
+from itertools import islice
+from typing import NamedTuple, TypeVar
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.media import Frame
+
+_AnyFrame = TypeVar("_AnyFrame", bound=Frame)
+
+_MAX_COLOR_DISTANCE = 0.2
+"""Largest Bhattacharyya distance between the color histograms of two frames that show the same in the same light.
+
+Neighboring frames of six DAVIS sequences stay below 0.06, frames four apart below 0.14; the first frames of 14 videos
+are 0.29 or more apart.
+"""
+_MIN_CORRELATION = 0.4
+"""Smallest correlation of the local contrast of two frames that show the same in another light."""
+_MAX_FLASH = 4  # frames; a longer flash is recognized only if the scene remains visible
+_BLANK_RANGE = 8  # levels by which noise and compression vary the thumbnail of a flat color
+_FADED_RANGE = 64  # levels below which a histogram has too few bins to tell scenes apart
+
+
+class _Thumbnail(NamedTuple):
+    image: NDArray[np.uint8]  # RGB [96, 96, 3]
+    histogram: NDArray[np.float32]
+
+
+def find_cuts(frames: Iterable[Frame]) -> list[int]:
+    """Return the positions of the frames that start a shot, except the first."""
+    starts: dict[int, int] = {}
+    for shot, position, _ in split_into_shots(frames):
+        starts.setdefault(shot, position)
+    return list(starts.values())[1:]
+
+
+def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _AnyFrame]]:
+    """Yield (shot, position, frame) for every frame; a new shot starts at every cut.
+
+    There is a cut where both the colors and the shapes change, unless the frame is brighter and the scene soon returns.
+    Only then are later frames read ahead. Blank frames never start a shot: the frames around them are compared.
+    """
+    remaining = ((position, frame, _create_thumbnail(frame.image)) for position, frame in enumerate(frames))
+    upcoming: deque[tuple[int, _AnyFrame, _Thumbnail]] = deque()
+    shot, previous = 0, None
+    while item := (upcoming.popleft() if upcoming else next(remaining, None)):
+        position, frame, thumbnail = item
+        if _is_flat(thumbnail.image):
+            pass
+        elif previous is None or _shows_the_same(previous, thumbnail):
+            previous = thumbnail
+        else:
+            is_brighter = thumbnail.image.mean() > previous.image.mean()
+            upcoming.extend(islice(remaining, _MAX_FLASH - len(upcoming) if is_brighter else 0))
+            if not (is_brighter and any(_has_same_colors(previous, later) for *_, later in upcoming)):
+                shot, previous = shot + 1, thumbnail
+        yield shot, position, frame
+
+
+def is_blank(image: NDArray[np.uint8]) -> bool:
+    """Whether an RGB image [H, W, 3] is one flat color, such as a black leader or the end of a fade."""
+    return _is_flat(_shrink(image))
+
+
+def _is_flat(thumbnail: NDArray[np.uint8]) -> bool:
+    return all(np.ptp(channel) <= _BLANK_RANGE for channel in cv2.split(thumbnail))
+
+
+def _shrink(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    sampled = cv2.resize(image, (192, 192), interpolation=cv2.INTER_NEAREST)  # averaging all pixels takes far longer
+    return np.asarray(cv2.resize(sampled, (96, 96), interpolation=cv2.INTER_AREA), np.uint8)
+
+
+def _create_thumbnail(image: NDArray[np.uint8]) -> _Thumbnail:
+    small = _shrink(image)
+    histogram = cv2.calcHist([small], [0, 1, 2], None, [8, 8, 8], [0, 256] * 3)
+    return _Thumbnail(small, np.asarray(cv2.GaussianBlur(histogram.reshape(8, 64), (3, 3), 0), np.float32))
+
+
+def _shows_the_same(first: _Thumbnail, second: _Thumbnail) -> bool:
+    if not _has_same_colors(first, second):
+        return _correlate(first.image, second.image) >= _MIN_CORRELATION
+    # At the bottom of a fade all scenes have the same colors. Motion alone rarely makes them this different.
+    is_faded = max(np.ptp(first.image), np.ptp(second.image)) < _FADED_RANGE
+    return not is_faded or _correlate(first.image, second.image) >= _MIN_CORRELATION / 2
+
+
+def _has_same_colors(first: _Thumbnail, second: _Thumbnail) -> bool:
+    return cv2.compareHist(first.histogram, second.histogram, cv2.HISTCMP_BHATTACHARYYA) <= _MAX_COLOR_DISTANCE
+
+
+def _correlate(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> float:
+    """Return the correlation of the local contrast of two thumbnails, which light hardly changes.
+
+    Margins that are equal in both are left out: black bars would make any two scenes alike.
+    """
+    x, y, width, height = cv2.boundingRect((cv2.absdiff(first, second).max(axis=2) > 1).astype(np.uint8))
+    if min(width, height) < 3:
+        return 1.0
+    a, b = (_local_contrast(image[y + 1 : y + height - 1, x + 1 : x + width - 1]) for image in (first, second))
+    return float((a * b).sum() / max(np.linalg.norm(a) * np.linalg.norm(b), 1e-6))
+
+
+def _local_contrast(image: NDArray[np.uint8]) -> NDArray[np.float32]:
+    gray = cv2.resize(image.mean(axis=2, dtype=np.float32), (24, 24), interpolation=cv2.INTER_AREA)
+    detail = gray - cv2.GaussianBlur(gray, (0, 0), 2)
+    contrast = np.sign(detail) * np.sqrt(np.abs(detail))  # so that a few strong edges do not decide
+    return np.asarray(contrast - contrast.mean(), np.float32)
