@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
     from isomer.segment import Segmenter, segment_video
+    from isomer.tracking.session import Session
 
 __version__ = "0.2.0"
 
@@ -24,6 +25,7 @@ __all__ = [
     "FlowEstimator",
     "SegmentedFrame",
     "Segmenter",
+    "Session",
     "__version__",
     "create_model",
     "evaluate_vsod",
@@ -39,6 +41,7 @@ _MODULES = {
     "FlowEstimator": "isomer.flow",
     "SegmentedFrame": "isomer.media",
     "Segmenter": "isomer.segment",
+    "Session": "isomer.tracking.session",
     "create_model": "isomer.model.zoo",
     "evaluate_vsod": "isomer.evaluate",
     "evaluate_zvos": "isomer.evaluate",

@@ -1,0 +1,109 @@
+"""The frames between two cuts: random access, key frames, and the interpolation between these."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import cached_property, lru_cache
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.dis import DISFlow
+from isomer.flow.interpolation import interpolate
+from isomer.masks import Probability
+from isomer.media import Frame
+from isomer.media.images.resize import downscale, network_size
+
+MAP_SIZE = 512
+"""Maps of a shot have about as many pixels as a square of this side; its images have up to four times as many."""
+KEY_INTERVAL = 6
+"""Largest distance between two key frames, in frames."""
+_BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
+_CACHED_BLOCKS = 3  # limits memory to about 220 MB
+_MAX_MOTION = 0.04  # of the fastest pixels between two key frames, as a fraction of the diagonal
+
+
+class Shot:
+    """The frames between two cuts. They are read when they are needed, so memory does not grow with their number.
+
+    Args:
+        read_images: Reads the RGB images, uint8 [H, W, 3], of a range of positions.
+        positions: Positions of the shot's frames in the video.
+        key_interval: Largest distance between two key frames, in frames.
+    """
+
+    def __init__(
+        self,
+        read_images: Callable[[range], Iterable[NDArray[np.uint8]]],
+        positions: range,
+        key_interval: int = KEY_INTERVAL,
+    ) -> None:
+        self.positions = positions
+        self._key_interval = key_interval
+        self._keys: dict[int, list[int]] = {}  # by block
+
+        @lru_cache(_CACHED_BLOCKS)
+        def read_block(block: int) -> list[NDArray[np.uint8]]:
+            return [limit_size(image, 2 * MAP_SIZE) for image in read_images(positions[block * _BLOCK :][:_BLOCK])]
+
+        self._read_block = read_block
+
+    def image(self, position: int) -> NDArray[np.uint8]:
+        """Return the RGB image of a frame, uint8 [H, W, 3], of at most a megapixel."""
+        block, offset = divmod(self.positions.index(position), _BLOCK)
+        return self._read_block(block)[offset]
+
+    def map_shape(self, position: int) -> tuple[int, int]:
+        """Return the (height, width) of a frame's maps; it is the same for all, but this frame is read."""
+        height, width = self.image(position).shape[:2]
+        return min((height, width), network_size(width, height, MAP_SIZE, 1)[::-1])
+
+    @cached_property
+    def key_positions(self) -> list[int]:
+        """Positions of all key frames: the first frame, the last one, and the more between the more moves."""
+        return [self.positions[0], *self.keys_from(self.positions[0], 1)]
+
+    def keys_from(self, start: int, direction: int) -> Iterator[int]:
+        """Yield the positions of the key frames after a frame, or before it if `direction` is -1; nearest first."""
+        first, last = self.positions.index(start) // _BLOCK, (len(self.positions) - 1) // _BLOCK
+        for block in range(first, last + 1 if direction > 0 else -1, direction):
+            if block not in self._keys:
+                self._keys[block] = self._select_keys(block)
+            yield from (key for key in self._keys[block][::direction] if (key - start) * direction > 0)
+
+    def interpolate(
+        self, start: int, start_map: Probability, end: int, end_map: Probability
+    ) -> Iterator[tuple[int, Probability]]:
+        """Yield the positions and maps of the frames between two, from `start` toward `end`, which may be earlier."""
+        if abs(end - start) < 2:
+            return
+        direction = 1 if end > start else -1
+        first, *between, last = (Frame(n, self.image(n), 0.0, "") for n in range(start, end + direction, direction))
+        match = KeyFrameMatcher(MAP_SIZE)
+        match([], first, starts_shot=True)
+        interval = match(between, last, starts_shot=False)
+        assert interval is not None
+        yield from ((frame.index, values) for frame, values in interpolate(start_map, end_map, interval.between))
+
+    def _select_keys(self, block: int) -> list[int]:
+        """Return the key frames of a block. They depend on no other block, so that no other has to be read."""
+        positions = self.positions[block * _BLOCK :][:_BLOCK]
+        estimator = DISFlow(short_side=96, refinements=0, stride=5)
+        grays = [estimator.to_gray(image) for image in self._read_block(block)]
+        keys, motion = [positions[0]], 0.0
+        for position, before, gray in zip(positions[1:], grays, grays[1:], strict=False):
+            speed = np.percentile(np.linalg.norm(estimator.estimate_gray(gray, before), axis=2), 99)
+            step = float(speed / np.hypot(*gray.shape))
+            motion += step
+            is_due = position - keys[-1] >= self._key_interval or position == self.positions[-1]
+            if is_due or motion + step > _MAX_MOTION:  # the next frame would be too far
+                keys.append(position)
+                motion = 0.0
+        return keys
+
+
+def limit_size(image: NDArray[np.uint8], size: int) -> NDArray[np.uint8]:
+    """Return an image with at most about as many pixels as a square of this side."""
+    height, width = image.shape[:2]
+    return downscale(image, network_size(width, height, size, 1)) if height * width > size**2 else image

@@ -1,0 +1,1 @@
+"""Carry objects from prompts through their shots, with SAM 2. `Session` drives all of it."""

@@ -1,0 +1,189 @@
+"""What a user's points, box or mask mean in their frame: which object, which mask, and which effect on the shot."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from isomer.masks import Logits, Mask, iou, touched_regions
+from isomer.media.labels import resize_labels
+from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp
+from isomer.tracking.geometry import (
+    box_around,
+    cell_at,
+    contact,
+    coverage,
+    depth_in,
+    distance_to,
+    draw_points,
+    spread_points,
+    subtract,
+)
+from isomer.tracking.layers import Layers
+from isomer.tracking.prompt import Effect, Point, Prompt
+from isomer.tracking.tracker import Tracker
+
+_MAX_CONTACT = 0.3  # fraction of a mask's outline; one that borders more on an object is a part of it, such as a shirt
+_MIN_SHARE = 0.2  # fraction of an object from which on a piece of it may be another object
+_NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask at a point is preferred
+_COVERAGE_WEIGHT = 0.5  # of covering the object so far, beside the estimated IoU, in the score of a mask
+_REACH = 0.005  # distance within which a point to remove finds an object, as a fraction of the frame's longer side
+_MIN_DEPTH = 0.3  # distance of a point from an outline, as a fraction of the largest, from which on it means the whole
+_SMALL = 0.02  # fraction of the frame below which a new object is drawn again in a close-up
+
+
+class ClickReader:
+    """Turns the prompts of a user on one frame into prompts with a mask, an object ID and an effect.
+
+    Args:
+        tracker: Tracker of the shot.
+        layers: The frame as the user sees it, of the shot's `map_shape`.
+        free_id: ID for a new object.
+        earlier: Earlier prompts on this frame.
+    """
+
+    def __init__(self, tracker: Tracker, layers: Layers, free_id: int, earlier: Sequence[Prompt]) -> None:
+        self._tracker, self._layers, self._free_id, self._earlier = tracker, layers, free_id, earlier
+        self._shape = layers.mask.shape
+
+    def read(self, prompt: Prompt) -> tuple[Prompt, Logits] | None:
+        """Return the complete prompt and the logits of its mask; None if it changes nothing.
+
+        An `object_id` of 0 asks for the object that the prompt touches, or a new one. The mask is empty if the object
+        goes from the whole shot.
+        """
+        if prompt.mask is not None or prompt.box:
+            logits = self._tracker.segment(prompt)
+            object_id = prompt.object_id or self._find_owner(logits > 0) or self._free_id
+            prompt = replace(prompt, object_id=object_id, effect=Effect.REPLACE)
+        elif prompt.add:
+            prompt, logits = self._add(prompt)
+        elif (object_id := self._find_clicked(prompt.remove[0])) and prompt.object_id in (0, object_id):
+            prompt, logits = self._remove(replace(prompt, object_id=object_id))
+        else:
+            return None
+        for points, value in (prompt.add, CERTAIN), (prompt.remove, -CERTAIN):
+            wrong = [point for point in points if (logits[cell_at(point, self._shape)] > 0) != (value > 0)]
+            logits = np.where(draw_points(wrong, self._shape, 3), value, logits)
+        if prompt.mask is None or prompt.add or prompt.remove:
+            prompt = replace(prompt, mask=logits > 0)
+        return prompt, logits
+
+    def _add(self, prompt: Prompt) -> tuple[Prompt, Logits]:
+        """Select the thing at the points. It completes the object that it belongs to, or gets an ID of its own."""
+        clicked = draw_points(prompt.add, self._shape)
+        close_up = self._look(prompt.position, clicked)
+        remove = [*prompt.remove, *self._recall(prompt.add, is_inside=False)]
+        candidates = self._filter(close_up.decode(prompt.add, remove), prompt.add, remove)
+        needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
+        thing = max(candidates, key=lambda c: (c.quality >= needed, np.count_nonzero(c.mask)))
+        object_id = prompt.object_id or self._find_owner(thing.mask | clicked)
+        own = self._layers.mask_of(object_id)
+        if not own.any():
+            logits = thing.logits
+            if thing.mask.any() and (thing.mask.mean() < _SMALL or close_up.cuts_off(thing.mask)):
+                logits = self._tracker.close_up(prompt.position, thing.mask).outline(np.clip(logits, -4, 4))
+            return replace(prompt, object_id=object_id or self._free_id, effect=Effect.EXTEND), logits
+        rest = subtract(own, thing.mask)
+        is_separate = coverage(rest, own) > _MIN_SHARE and _mutual_contact(thing.mask, rest) < _MAX_CONTACT
+        if is_separate and coverage(own, thing.mask) > 0.5 and not prompt.object_id:
+            split = replace(prompt, object_id=self._free_id, source_id=object_id, effect=Effect.EXTEND)
+            return split, thing.logits
+        near = touched_regions(own | (distance_to(thing.mask | clicked) <= 4), clicked) & own
+        target = near if is_separate or coverage(near, own) > 0.5 else own
+        points = spread_points(target, 6, self._layers.probability)
+        for count in 1, 3, 6:
+            candidates += close_up.decode([*prompt.add, *points[:count]], remove)
+        candidates += close_up.decode([*prompt.add, *points[:3]], remove, box_around(target | thing.mask))
+        best = max(
+            self._filter(candidates, prompt.add, remove),
+            key=lambda c: c.quality + _COVERAGE_WEIGHT * coverage(c.mask, target | thing.mask),
+        )
+        return replace(prompt, object_id=object_id, effect=Effect.EXTEND), best.logits
+
+    def _remove(self, prompt: Prompt) -> tuple[Prompt, Logits]:
+        """Select what remains of an object without the thing at the points."""
+        own, clicked = self._layers.mask_of(prompt.object_id), draw_points(prompt.remove, self._shape)
+        nothing = np.full(self._shape, -CERTAIN, np.float32)
+        close_up = self._look(prompt.position, clicked)
+        things = close_up.decode(prompt.remove)
+        if self._is_whole(things, own, clicked):
+            return replace(prompt, effect=Effect.REPLACE), nothing
+        add = [point for point in self._recall(prompt.remove, is_inside=True) if own[cell_at(point, self._shape)]]
+        remove = [*prompt.remove, *self._recall(add, is_inside=False)]
+        parts = [thing for thing in self._filter(things, prompt.remove, add) if coverage(thing.mask, own) < 0.85]
+        parts = [part for part in parts if coverage(part.mask, own) < _MIN_SHARE or _is_deep(clicked, part.mask & own)]
+        needed = _NEARLY_BEST * max((part.quality for part in parts), default=0)
+        removed = max((part.mask for part in parts if part.quality >= needed), key=np.count_nonzero, default=clicked)
+        rest = subtract(own, removed)
+        rest = rest if rest.any() else own
+        points = spread_points(rest, 6, self._layers.probability)
+        candidates = close_up.decode([*add, *points[:3]], remove, box_around(rest))
+        for count in 1, 3, 6:
+            candidates += close_up.decode([*add, *points[:count]], remove)
+        best = max(self._filter(candidates, add, remove), key=lambda c: c.quality + iou(c.mask, rest))
+        # What is neither part of the best mask nor connected to the points is something else, such as a third dancer.
+        others = subtract(own, best.mask)
+        others &= ~touched_regions(others, clicked | removed)
+        others = touched_regions(others, depth_in(others) > 0.5 * depth_in(best.mask).max())
+        logits = np.where(others, CERTAIN, best.logits)
+        effect = Effect.TRIM if iou(logits > 0, own) > 0.75 else Effect.REPLACE
+        return replace(prompt, effect=effect), logits
+
+    def _is_whole(self, things: Sequence[Candidate], own: Mask, clicked: Mask) -> bool:
+        """Whether points mean a whole object. That takes clear evidence if it is the largest one."""
+        others = self._layers.mask & ~own
+        if not _is_deep(clicked, own):
+            return False
+        if others.sum() > own.sum():
+            return others.sum() > 10 * own.sum() or any(coverage(thing.mask, own) > 0.6 for thing in things)
+        return iou(max(things, key=lambda thing: thing.quality).mask, own) > 0.8
+
+    def _look(self, position: int, clicked: Mask) -> CloseUp:
+        """Return the close-up that `Tracker.prepare` has computed if it shows the points, or else the whole frame."""
+        shown = self._layers.mask
+        is_near = shown.any() and distance_to(shown)[clicked].max() < 0.1 * np.count_nonzero(shown) ** 0.5
+        return self._tracker.close_up(position, shown if is_near else np.zeros_like(shown))
+
+    def _recall(self, opposite: Sequence[Point], is_inside: bool) -> list[Point]:
+        """Return the frame's earlier points of one kind, except those that some new ones take back."""
+        taken_back = draw_points(opposite, self._shape, 10)
+        points = (point for prompt in self._earlier for point in (prompt.add if is_inside else prompt.remove))
+        cells = {point: cell_at(point, self._shape) for point in points}
+        return [point for point, cell in cells.items() if self._layers.mask[cell] == is_inside and not taken_back[cell]]
+
+    def _filter(self, candidates: list[Candidate], add: Sequence[Point], remove: Sequence[Point]) -> list[Candidate]:
+        """Return the candidates that contradict the fewest points."""
+        errors = [
+            sum(candidate.logits[cell_at(point, self._shape)] <= 0 for point in add)
+            + sum(candidate.logits[cell_at(point, self._shape)] > 0 for point in remove)
+            for candidate in candidates
+        ]
+        return [candidate for candidate, count in zip(candidates, errors, strict=True) if count == min(errors)]
+
+    def _find_owner(self, mask: Mask) -> int:
+        """Return the ID of the object that a mask overlaps or is attached to; 0 if there is none."""
+        mask = resize_labels(mask.view(np.uint8), self._shape) > 0
+        counts = np.bincount(self._layers.owners[self._layers.mask & (distance_to(mask) <= 4)], minlength=2)
+        object_id = int(counts[1:].argmax()) + 1
+        own = self._layers.mask_of(object_id)
+        overlap = max(coverage(mask, own), coverage(own, mask))
+        return object_id if overlap > _MIN_SHARE or _mutual_contact(mask, own & ~mask) > _MAX_CONTACT / 3 else 0
+
+    def _find_clicked(self, point: Point) -> int:
+        """Return the ID of the object at or near a point; 0 if there is none."""
+        cell = cell_at(point, self._shape)
+        is_near = self._layers.mask.any() and distance_to(self._layers.mask)[cell] <= _REACH * max(self._shape)
+        return int(self._layers.owners[cell]) if is_near else 0
+
+
+def _is_deep(clicked: Mask, mask: Mask) -> bool:
+    """Whether points are well inside a mask; those near its outline mean a detail of it."""
+    depth = depth_in(mask)
+    return bool(depth[clicked].max() >= _MIN_DEPTH * depth.max())
+
+
+def _mutual_contact(one: Mask, other: Mask) -> float:
+    return max(contact(one, other), contact(other, one))

@@ -1,0 +1,82 @@
+"""The objects of one stored frame, and how a tracked mask changes them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+import cv2
+import numpy as np
+
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask, Probability, touched_regions
+from isomer.media import LabelMap
+from isomer.media.labels import extend_labels, resize_labels
+from isomer.results import Results
+from isomer.tracking.geometry import subtract
+from isomer.tracking.prompt import Effect, Prompt
+
+_SURE = 0.85  # mean probability from which on a region stays that the tracker does not confirm
+_BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
+
+
+class Layers:
+    """The map of a stored frame with the ID of each pixel, both of one shape.
+
+    Attributes:
+        probability: Probability map of all objects, float32 [h, w].
+        owners: ID of the nearest object at each pixel, uint8 [h, w]; 0 if the frame has none.
+        mask: Pixels of all objects.
+    """
+
+    def __init__(self, results: Results, position: int, shape: tuple[int, ...]) -> None:
+        self._results, self._position, self._labels = results, position, results.labels[position]
+        self.probability = resize_map(np.divide(results.maps[position], 255, dtype=np.float32), *shape)
+        self.owners: LabelMap = resize_labels(extend_labels(self._labels), shape)
+        self.mask: Mask = self.probability >= results.threshold
+
+    def mask_of(self, *ids: int) -> Mask:
+        """Return the pixels of some objects; 0 is no ID."""
+        return self.mask & self._owned_by(ids)
+
+    def probability_of(self, *ids: int) -> Probability:
+        """Return the map of some objects, changed so that their mask is that at the threshold 0.5."""
+        own = self.probability * self._owned_by(ids)
+        return np.asarray(np.interp(own, (0, self._results.threshold, 1), (0, 0.5, 1)), np.float32)
+
+    def draw(self, prompt: Prompt, probability: Probability) -> None:
+        """Store the frame with a new map of a prompt's object, of this shape, in front of the other objects."""
+        mask, own = probability >= self._results.threshold, self.mask_of(prompt.object_id)
+        others = self.mask & ~own
+        touched = touched_regions(others, mask)
+        stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
+        goes = self.mask & ~stays
+        has_border = cv2.dilate(stays.view(np.uint8), _BORDER) > 0
+        rest = self.probability * (stays | (has_border & ~goes))
+        ids = np.where(mask, prompt.object_id, self.owners * stays).astype(np.uint8)
+        # Regions that were too small for an ID get none.
+        is_named = cv2.dilate(self._labels, _BORDER) > 0
+        labels = resize_labels(ids, self._labels.shape)
+        labels = np.where(is_named | (labels == prompt.object_id), labels, 0).astype(np.uint8)
+        values = np.rint(255 * np.maximum(probability, rest)).astype(np.uint8)
+        self._results.write(self._position, values, labels, drawn=[prompt.object_id])
+
+    def _select_own(self, effect: Effect, own: Mask, mask: Mask) -> Mask:
+        """Return the object's pixels that stay beside its tracked mask."""
+        if not mask.any():
+            return own if effect in (Effect.EXTEND, Effect.TRIM) else mask
+        if effect in (Effect.TRIM, Effect.REPLACE):
+            return np.zeros_like(own)
+        apart = own & ~touched_regions(own, mask)
+        if effect is Effect.REDRAW:
+            return apart
+        count, regions = cv2.connectedComponents(subtract(own & ~apart, mask).view(np.uint8))
+        areas, sums = (np.bincount(regions.ravel(), weights, count) for weights in (None, self.probability.ravel()))
+        is_sure = sums >= _SURE * areas
+        is_sure[0] = False
+        return np.asarray(apart | is_sure[regions], bool)
+
+    def _owned_by(self, ids: Collection[int]) -> Mask:
+        is_owned = np.zeros(256, bool)
+        is_owned[list(ids)] = True
+        is_owned[0] = False
+        return is_owned[self.owners]

@@ -1,0 +1,75 @@
+"""Prompts: what tells the tracker which object is meant."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import Enum
+from typing import Any
+
+import numpy as np
+
+from isomer.masks import Mask, Probability
+from isomer.media.annotations.rle import decode_rle, encode_rle
+
+Point = tuple[float, float]
+"""x from the left and y from the top, as fractions of the frame."""
+Box = tuple[float, float, float, float]
+"""x, y, width and height, as fractions of the frame."""
+
+
+class Effect(str, Enum):
+    """What a tracked mask does to the pixels that its object had in a frame."""
+
+    EXTEND = "extend"  # they stay, except a fringe around the mask and uncertain regions
+    REDRAW = "redraw"  # the regions that the mask touches go
+    TRIM = "trim"  # they go, unless the tracker has lost the object
+    REPLACE = "replace"  # they go
+
+
+@dataclass(frozen=True, eq=False)
+class Prompt:
+    """Points, a box or a mask that show an object in one frame.
+
+    Attributes:
+        position: Position of the frame among the segmented ones.
+        object_id: ID of the object, 1 to 255.
+        add: Points on the object.
+        remove: Points off the object.
+        box: Box around the whole object.
+        mask: Exact mask of the object, bool [h, w] of any size.
+        rough: Probability map that shows the object roughly, of any size. It counts only if other frames confirm it.
+        effect: What happens to the pixels that the object had.
+        source_id: ID of the object from which this one is split, or 0.
+    """
+
+    position: int
+    object_id: int
+    add: tuple[Point, ...] = ()
+    remove: tuple[Point, ...] = ()
+    box: Box | None = None
+    mask: Mask | None = None
+    rough: Probability | None = None
+    effect: Effect = Effect.REPLACE
+    source_id: int = 0
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the prompt as JSON; a rough map becomes a mask."""
+        masks = {"mask": self.mask, "rough": None if self.rough is None else self.rough >= 0.5}
+        encoded = {name: None if mask is None else encode_rle(mask.astype(np.uint8)) for name, mask in masks.items()}
+        return vars(self) | encoded | {"effect": self.effect.value}
+
+    @classmethod
+    def from_dict(cls, content: dict[str, Any]) -> Prompt:
+        """Create a prompt from the JSON of `to_dict`."""
+        mask, rough, box = content["mask"], content["rough"], content["box"]
+        return cls(
+            position=int(content["position"]),
+            object_id=int(content["object_id"]),
+            add=tuple((x, y) for x, y in content["add"]),
+            remove=tuple((x, y) for x, y in content["remove"]),
+            box=box and tuple(box),
+            mask=mask and decode_rle(**mask) > 0,
+            rough=rough and decode_rle(**rough).astype(np.float32),
+            effect=Effect(content["effect"]),
+            source_id=int(content["source_id"]),
+        )

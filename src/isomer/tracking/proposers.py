@@ -1,0 +1,41 @@
+"""Proposers: they make prompts without a user."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+
+import numpy as np
+
+from isomer.flow.shot import Shot
+from isomer.masks import iou
+from isomer.results import Results
+from isomer.tracking.layers import Layers
+from isomer.tracking.prompt import Effect, Prompt
+
+Proposer = Callable[[Shot, Results], Iterable[Prompt]]
+"""Function from a shot and the results of its video to prompts, for any objects and frames of the shot."""
+
+_LONG = 200  # frames from which on a shot gets more prompts
+_SAMPLES = 12  # frames of each part of a shot that are compared
+
+
+def propose_from_maps(
+    shot: Shot, results: Results, ids: Collection[int] | None = None, count: int | None = None
+) -> Iterator[Prompt]:
+    """Yield rough prompts that redraw objects: the most certain map of each in equal parts of the shot.
+
+    Args:
+        shot: The shot.
+        results: Results of its video.
+        ids: IDs of the objects; None for all.
+        count: Number of parts; by default 4, or 6 in a long shot. The tracker's time grows with its square.
+    """
+    count = min(count or (4 if len(shot.positions) < _LONG else 6), len(shot.positions))
+    for part in np.array_split(shot.positions, count):
+        samples = part[:: -(-len(part) // _SAMPLES)].tolist()
+        frames = {n: Layers(results, n, results.labels[n].shape) for n in samples}
+        for object_id in [obj.id for obj in results.objects.objects] if ids is None else ids:
+            maps = {position: layers.probability_of(object_id) for position, layers in frames.items()}
+            position, rough = max(maps.items(), key=lambda item: iou(item[1] > 0.8, item[1] > 0.2))
+            if (rough > 0.5).any():
+                yield Prompt(position, object_id, rough=rough, effect=Effect.REDRAW)

@@ -1,0 +1,383 @@
+"""A video, its results and the tracker: click, track, undo."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import cache, cached_property
+from itertools import islice
+from numbers import Integral
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.errors import ArgumentError, InputError
+from isomer.flow.key_frames import split_into_shots
+from isomer.flow.shot import KEY_INTERVAL, Shot
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask, Probability, to_probability
+from isomer.media import Frame
+from isomer.media.annotations.rle import decode_rle
+from isomer.networks.sam2 import Sam2
+from isomer.objects.corrections import Correction
+from isomer.objects.detail import DetailRefiner
+from isomer.objects.tracked_object import FrameTime, LazyMaps
+from isomer.objects.video_objects import VideoObjects, tracking_size
+from isomer.results import Results
+from isomer.tracking.clicks import ClickReader
+from isomer.tracking.geometry import depth_in, distance_to
+from isomer.tracking.layers import Layers
+from isomer.tracking.prompt import Effect, Prompt
+from isomer.tracking.proposers import Proposer, propose_from_maps
+from isomer.tracking.tracker import TrackedFrame, Tracker
+
+_MAX_ID = 255
+_DETAIL_REACH = 0.012  # distance by which detail may move the outline in a key frame, as a fraction of the longer side
+_MINOR = 0.1  # fraction of the largest object's pixels below which redrawing all objects leaves one as it is
+
+_load_sam2 = cache(Sam2)
+
+
+class Session:
+    """Select and correct the objects of a video with clicks; a context manager. One thread uses it at a time.
+
+    Args:
+        frames: RGB images, uint8 [H, W, 3], in a list or an array; or `Frame`s that can be read again, such as
+            `isomer.media.open_frames(path)`.
+        results: Results of these frames, which the session changes; None to begin without objects.
+        detail: Side in pixels of the close-ups in which outlines are refined; 0 for none.
+        key_interval: SAM 2 runs on at least every N-th frame; optical flow fills in the rest.
+
+    Raises:
+        InputError: The frames are invalid.
+    """
+
+    def __init__(
+        self,
+        frames: Iterable[Frame] | Iterable[NDArray[np.uint8]],
+        results: Results | None = None,
+        *,
+        detail: int = 256,
+        key_interval: int = KEY_INTERVAL,
+    ) -> None:
+        if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
+            raise ArgumentError(
+                "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.media.open_frames(path)"
+            )
+        self._frames, self._detail, self._key_interval = frames, detail, key_interval
+        self._owns_results = results is None
+        self.results = _create_results(frames) if results is None else results
+        self._positions = {frame.index: position for position, frame in enumerate(self.results.frame_times)}
+        self._tracker: Tracker | None = None  # of the last shot, with its features
+        self._work: Iterator[int] | None = None  # of `track`, which goes on where it was interrupted
+        self._done = 0  # frames that this work has yielded
+
+    def __enter__(self) -> Session:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Free the features, and delete the results unless they were passed in."""
+        self._tracker = self._work = None
+        if self._owns_results:
+            self.results.close()
+
+    def click(self, frame: int, x: float, y: float, *, remove: bool = False, object_id: int | None = None) -> Mask:
+        """Add or remove the thing at a point, and return the mask of all objects in this frame, bool [H, W].
+
+        Args:
+            frame: Index of the frame.
+            x: Distance from the left edge: in pixels if x and y are integers, otherwise as a fraction of the frame.
+            y: Distance from the top edge.
+            remove: Whether the point is off the object.
+            object_id: ID of the object; None for the one that the thing belongs to, or a new one.
+
+        Raises:
+            InputError: There is no such frame, or the point is outside it.
+        """
+        height, width = self._frame_shape
+        is_pixel = isinstance(x, Integral) and isinstance(y, Integral)
+        point = (float(x + 0.5) / width, float(y + 0.5) / height) if is_pixel else (float(x), float(y))
+        if not all(0 <= value <= 1 for value in point):
+            problem = f"outside the frame of {width} x {height}; pass pixels as integers, or fractions from 0 to 1"
+            raise ArgumentError("point", (x, y), problem)
+        add, remove_points = ((), (point,)) if remove else ((point,), ())
+        self.add(Correction(frame, add, remove_points, object_id=object_id))
+        return self.mask(self._position_of(frame))
+
+    def add(self, correction: Correction) -> int:
+        """Apply a correction to its frame, and return the ID of its object, or 0; `track` changes the other frames.
+
+        Raises:
+            InputError: There is no such frame, or no free ID.
+        """
+        position = self._position_of(correction.frame)
+        step = self.results.begin(correction)
+        self._restart()
+        try:
+            for prompt in _split(correction, position):
+                self._apply(prompt)
+            if correction.redraw and not correction.changes_frame:
+                self._propose_redrawing(position, correction.object_id)
+        except BaseException:
+            self.results.undo()
+            self.results.undone.clear()
+            raise
+        self.results.commit(is_complete=False)
+        return int(step.prompts[0]["object_id"]) if step.prompts else 0
+
+    def select(self, frame: int, x: float, y: float) -> int:
+        """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
+        return self.add(Correction(frame, add=((x, y),)))
+
+    def propose(self, proposer: Proposer) -> None:
+        """Add the prompts that a proposer makes for each shot to the last step; `track` applies them."""
+        for positions in self.results.shots:
+            prompts = proposer(self._open_tracker(positions[0]).shot, self.results)
+            self.results.steps[-1].prompts += [prompt.to_dict() for prompt in prompts]
+        self.results.commit(is_complete=False)
+        self._restart()
+
+    def track(self) -> Iterator[int]:
+        """Carry all new prompts through their shots, outward; yield the position of each frame once it is stored.
+
+        Stop iterating to interrupt it; the next call does what is left.
+        """
+        if self.results.steps[-1].is_complete:
+            return
+        work = self._work = self._work or self._run(self._list_tasks())
+        try:
+            while self._work is work and (position := next(work, None)) is not None:
+                self._done += 1
+                yield position
+        except (Exception, KeyboardInterrupt):
+            self._restart()
+            raise
+
+    @property
+    def pending(self) -> int:
+        """Number of frames that `track` has yet to yield, at most; a frame counts once per object."""
+        return max(sum(len(self.results.shot_at(task[0].position)) for task in self._list_tasks()) - self._done, 0)
+
+    def undo(self) -> bool:
+        """Take back the last correction; return whether there was one."""
+        if not self.results.corrections:
+            return False
+        self.results.undo()
+        self._restart()
+        return True
+
+    def redo(self) -> bool:
+        """Restore the correction that was undone last; return whether there was one."""
+        if not self.results.undone:
+            return False
+        self.results.redo()
+        self._restart()
+        return True
+
+    def prepare(self, position: int) -> Iterator[None]:
+        """Compute the features of a frame, then of the key frames around it, for quicker clicks; yields after each."""
+        tracker = self._open_tracker(position)
+        return tracker.prepare(position, lambda other: self._read_layers(tracker, other).mask)
+
+    def mask(self, position: int, object_id: int | None = None) -> Mask:
+        """Return the mask of one object or of all in a frame as it is now, bool [H, W]."""
+        layers = Layers(self.results, position, self._frame_shape)
+        return layers.mask if object_id is None else layers.mask_of(object_id)
+
+    def masks(self, object_id: int | None = None) -> Iterator[Mask]:
+        """Finish tracking, then yield the mask of one object or of all in each frame, bool [H, W]."""
+        for _ in self.track():
+            pass
+        return (self.mask(position, object_id) for position in range(len(self.results)))
+
+    # Corrections
+
+    def _apply(self, prompt: Prompt) -> None:
+        """Complete a user's prompt, store it in the last step, and change its frame."""
+        tracker = self._open_tracker(prompt.position)
+        layers = self._read_layers(tracker, prompt.position)
+        known = self._list_prompts()
+        free_id = 1 + max([0, *(obj.id for obj in self.results.objects.objects), *(p.object_id for p in known)])
+        earlier = [other for other in known if other.position == prompt.position]
+        if not (answer := ClickReader(tracker, layers, free_id, earlier).read(prompt)):
+            return
+        complete, logits = answer
+        if complete.object_id > _MAX_ID:
+            raise InputError(f"frame {prompt.position}: no free object ID; correct one of the {_MAX_ID} objects")
+        probability = to_probability(2 * logits)
+        if prompt.mask is not None and complete.mask is prompt.mask:  # as it was painted, in all its detail
+            probability = prompt.mask.astype(np.float32)
+            layers = Layers(self.results, prompt.position, probability.shape)
+        layers.draw(complete, probability)
+        if prompt.mask is not None and not prompt.mask.any():  # the object is hidden in this frame only
+            complete = replace(complete, effect=Effect.EXTEND)
+        self.results.steps[-1].prompts.append(complete.to_dict())
+
+    def _propose_redrawing(self, position: int, object_id: int | None) -> None:
+        sizes = {obj.id: obj.area * obj.frames for obj in self.results.objects.objects}
+        ids = [object_id] if object_id else [n for n, size in sizes.items() if size >= _MINOR * max(sizes.values())]
+        prompts = propose_from_maps(self._open_tracker(position).shot, self.results, ids)
+        self.results.steps[-1].prompts += [prompt.to_dict() for prompt in prompts]
+        if not self.results.steps[-1].prompts:
+            self._warn_unclear(position)
+
+    def _warn_unclear(self, position: int) -> None:
+        index = self.results.frame_times[position].index
+        warnings.warn(f"frame {index}: no clear object to redraw; add a point on it first", stacklevel=2)
+
+    # Tracking
+
+    def _list_prompts(self) -> list[Prompt]:
+        return [Prompt.from_dict(prompt) for step in self.results.steps for prompt in step.prompts]
+
+    def _list_tasks(self) -> list[list[Prompt]]:
+        """Return the prompts that have not reached all frames, in groups of one step, shot and object."""
+        steps = self.results.steps
+        first = max((number + 1 for number, step in enumerate(steps) if step.is_complete), default=0)
+        tasks: dict[tuple[int, range, int, int], list[Prompt]] = {}
+        for number, step in enumerate(steps[first:], first):
+            for order, prompt in enumerate(map(Prompt.from_dict, step.prompts)):
+                is_click = step.correction is not None and prompt.rough is None
+                key = number, self.results.shot_at(prompt.position), prompt.object_id, order if is_click else -1
+                tasks.setdefault(key, []).append(prompt)
+        # A later prompt that replaces the object makes tracking it from an earlier one needless.
+        items = list(tasks.items())
+        return [
+            task
+            for count, (key, task) in enumerate(items, 1)
+            if task[0].source_id
+            or not any(other[1:3] == key[1:3] and later[0].effect is Effect.REPLACE for other, later in items[count:])
+        ]
+
+    def _run(self, tasks: Sequence[Sequence[Prompt]]) -> Iterator[int]:
+        for count, task in enumerate(tasks, 1):
+            # The frames of later corrections show these already.
+            corrected = {later[0].position for later in tasks[count:] if _is_about(later[0], task[0])}
+            yield from self._run_task(task, corrected)
+        self.results.commit()
+        self._restart()
+
+    def _run_task(self, prompts: Sequence[Prompt], corrected: set[int]) -> Iterator[int]:
+        prompt = prompts[0]
+        tracker = self._open_tracker(prompt.position)
+        is_user = len(prompts) == 1 and prompt.mask is not None and len(self.results.steps) > 1
+        known = [other for other in self._list_prompts() if other.position in tracker.shot.positions]
+        earlier = [other for other in known if other.object_id == prompt.object_id and (other.add or other.remove)]
+        fixed = corrected | self._find_painted(prompt.object_id) | ({prompt.position} if is_user else set())
+
+        def read_mask(position: int) -> Mask:
+            return self._read_layers(tracker, position).mask_of(prompt.object_id, prompt.source_id)
+
+        frames = tracker.track(prompts, read_mask, earlier)
+        if is_user and prompt.mask is not None and not prompt.mask.any():
+            nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
+            positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
+            frames = (TrackedFrame(position, np.zeros((1, 1), np.float32), is_key=False) for position in positions)
+        shape, is_clear = tracker.shot.map_shape(prompt.position), False
+        for frame in frames:
+            if frame.position not in fixed:
+                probability = self._add_detail(tracker.shot, frame._replace(probability=resize_map(frame[1], *shape)))
+                Layers(self.results, frame.position, shape).draw(prompt, probability)
+            is_clear = True
+            yield frame.position
+        if not is_clear and len(self.results.steps) > 1:
+            self._warn_unclear(prompt.position)
+
+    def _find_painted(self, object_id: int) -> set[int]:
+        """Return the positions of the frames whose last correction of an object is a mask."""
+        is_painted = {
+            int(prompt["position"]): step.correction.mask is not None
+            for step in self.results.steps
+            for prompt in step.prompts
+            if step.correction and prompt["object_id"] == object_id and not prompt["rough"]
+        }
+        return {position for position, value in is_painted.items() if value}
+
+    def _add_detail(self, shot: Shot, frame: TrackedFrame) -> Probability:
+        """Return a map with a finer outline. What SAM 2 has decided away from the outline stays."""
+        mask = frame.probability >= 0.5
+        if not self._detail or not mask.any():
+            return frame.probability
+        refined = resize_map(self._refiner(shot.image(frame.position), frame.probability), *mask.shape)
+        reach = _DETAIL_REACH * max(mask.shape) * (1 if frame.is_key else 2)
+        return np.where(np.maximum(distance_to(mask), depth_in(mask)) <= reach, refined, frame.probability)
+
+    def _restart(self) -> None:
+        self._work, self._done = None, 0
+
+    # Frames
+
+    @cached_property
+    def _refiner(self) -> DetailRefiner:
+        return DetailRefiner(self._detail, "int8")
+
+    @cached_property
+    def _frame_shape(self) -> tuple[int, ...]:
+        return next(iter(self._read_images(range(1)))).shape[:2]
+
+    def _position_of(self, index: int) -> int:
+        if index not in self._positions:
+            first, last = min(self._positions), max(self._positions)
+            raise ArgumentError("frame", index, f"not among the segmented frames; use one of {first} to {last}")
+        return self._positions[index]
+
+    def _open_tracker(self, position: int) -> Tracker:
+        if self._tracker is None or position not in self._tracker.shot.positions:
+            shot = Shot(self._read_images, self.results.shot_at(position), self._key_interval)
+            self._tracker = Tracker(_load_sam2(), shot)
+        return self._tracker
+
+    def _read_layers(self, tracker: Tracker, position: int) -> Layers:
+        return Layers(self.results, position, tracker.shot.map_shape(position))
+
+    def _read_images(self, positions: range) -> Iterator[NDArray[np.uint8]]:
+        if isinstance(self._frames, (Sequence, np.ndarray)):
+            return (_to_frame(position, self._frames[position]).image for position in positions)
+        return (frame.image for frame in islice(self._frames, positions.start, positions.stop))
+
+
+def _split(correction: Correction, position: int) -> Iterator[Prompt]:
+    """Yield the prompts of a correction. Points that are given together may mean different objects."""
+    object_id = correction.object_id or 0
+    if correction.mask or correction.box:
+        mask = decode_rle(**correction.mask) > 0 if correction.mask else None
+        yield Prompt(position, object_id, correction.add, correction.remove, correction.box, mask)
+        return
+    if correction.add:
+        groups = [correction.add] if object_id else [(point,) for point in correction.add]
+        yield from (Prompt(position, object_id, points, correction.remove) for points in groups)
+    yield from (Prompt(position, object_id, remove=(point,)) for point in correction.remove)
+
+
+def _is_about(prompt: Prompt, other: Prompt) -> bool:
+    return other.object_id in (prompt.object_id, prompt.source_id)
+
+
+def _to_frame(position: int, item: Frame | NDArray[np.uint8]) -> Frame:
+    if isinstance(item, Frame):
+        return item
+    image = np.asarray(item)
+    if image.dtype != np.uint8 or image.shape[2:] != (3,) or not image.size:
+        raise InputError(f"frames[{position}]: {image.dtype} {list(image.shape)}; pass RGB images, uint8 [H, W, 3]")
+    return Frame(position, np.ascontiguousarray(image), float(position), f"{position:05d}")
+
+
+def _create_results(frames: Iterable[Frame] | Iterable[NDArray[np.uint8]]) -> Results:
+    """Return temporary results without objects."""
+    results, cuts, shapes = Results(), [], set()
+    for shot, position, frame in split_into_shots(_to_frame(*item) for item in enumerate(frames)):
+        shapes.add(frame.image.shape)
+        if len(shapes) > 1:
+            raise InputError(f"frames[{position}]: of another size than the frames before; pass one size")
+        empty = np.zeros(tracking_size(frame), np.uint8)
+        results.append(FrameTime(frame.index, frame.time), empty)
+        if shot > len(cuts):
+            cuts.append(position)
+    if not shapes:
+        raise InputError("frames: none; pass at least one")
+    results.set_objects(VideoObjects([], results.frame_times, LazyMaps(len(results), lambda _: empty)), cuts)
+    return results

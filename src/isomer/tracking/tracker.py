@@ -1,0 +1,218 @@
+"""The tracker: the mask of a prompt in its frame, and in the other frames of the shot."""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from heapq import merge
+from itertools import groupby
+from typing import NamedTuple
+
+import numpy as np
+
+from isomer.flow.shot import Shot
+from isomer.flow.warp import resize_map
+from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
+from isomer.networks.sam2 import Memory, Sam2
+from isomer.tracking.close_up import CERTAIN, CloseUp, place_window
+from isomer.tracking.geometry import box_around, cell_at, draw_box, draw_points, spread_points
+from isomer.tracking.prompt import Box, Prompt
+
+_MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
+_NEAREST = 3  # number of references with which a frame is compared
+_MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
+_TOLERANCE = 0.9  # fraction of the best agreement that a rough map needs
+_MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
+_NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask at a point is preferred
+_LARGE_BOX = 0.7  # fraction of the frame from which on SAM 2 takes the background for the content of a box
+_SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
+
+
+class Reference(NamedTuple):
+    """An object in the frame of a prompt."""
+
+    logits: Logits
+    memory: Memory
+    is_exact: bool  # whether the frame keeps these logits
+
+
+class TrackedFrame(NamedTuple):
+    """An object in one frame."""
+
+    position: int
+    probability: Probability  # float32 [h, w] of any size; 0 where the object is not visible
+    is_key: bool
+
+
+class Tracker:
+    """Tracks objects through one shot with SAM 2, and keeps the features of the frames for the next prompt."""
+
+    def __init__(self, sam: Sam2, shot: Shot) -> None:
+        self.shot, self._sam = shot, sam
+        self._close_ups: OrderedDict[tuple[int, Box], CloseUp] = OrderedDict()
+
+    def close_up(self, position: int, around: Mask) -> CloseUp:
+        """Return the part of a frame around a mask of the shot's `map_shape`; the whole frame for an empty mask."""
+        window = place_window(around)
+        close_up = self._close_ups.pop((position, window), None)
+        close_up = close_up or CloseUp(self._sam, self.shot.image(position), window, self.shot.map_shape(position))
+        self._close_ups[position, window] = close_up
+        if len(self._close_ups) > _MAX_CLOSE_UPS:
+            self._close_ups.popitem(last=False)
+        return close_up
+
+    def prepare(self, start: int, read_mask: Callable[[int], Mask]) -> Iterator[None]:
+        """Compute the features of a frame, then of the nearest key frames, around their masks; yields after each."""
+        self.close_up(start, read_mask(start))
+        yield
+        for _, (position, _) in zip(range(_MAX_CLOSE_UPS // 2), self._walk(start, ()), strict=False):
+            self.close_up(position, read_mask(position))
+            yield
+
+    def segment(self, prompt: Prompt) -> Logits:
+        """Return the logits of a prompt's object in its frame: rather a whole person than a shirt."""
+        shape = self.shot.map_shape(prompt.position)
+        if prompt.mask is not None:
+            return resize_map(np.where(prompt.mask, CERTAIN, -CERTAIN), *shape)
+        if prompt.rough is not None:
+            rough = to_logits(resize_map(prompt.rough, *shape))
+            return self.close_up(prompt.position, rough > 0).outline(rough) if (rough > 0).any() else rough
+        inside = draw_box(prompt.box, shape) if prompt.box else np.zeros(shape, bool)
+        close_up = self.close_up(prompt.position, inside)
+        if prompt.box:
+            add = prompt.add or (spread_points(inside, 1) if inside.mean() > _LARGE_BOX else ())
+            candidates = close_up.decode(add, prompt.remove, prompt.box)
+            best = max(candidates, key=lambda c: c.quality + 2 * iou(draw_box(box_around(c.mask), shape), inside))
+            return np.where(inside, best.logits, -CERTAIN)
+        candidates = close_up.decode(prompt.add, prompt.remove)
+        needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
+        return max(candidates, key=lambda c: (c.quality >= needed, np.count_nonzero(c.mask))).logits
+
+    def track(
+        self, prompts: Sequence[Prompt], read_mask: Callable[[int], Mask], earlier: Sequence[Prompt] = ()
+    ) -> Iterator[TrackedFrame]:
+        """Yield an object in all frames, outward from its first prompt; nothing if the prompts show no clear object.
+
+        Args:
+            prompts: Prompts of one object.
+            read_mask: Returns the mask that the object has so far at a position; the search begins there.
+            earlier: Earlier prompts of the object, whose points still hold.
+        """
+        references = self._create_references(prompts)
+        if not references:
+            return
+        start = next(iter(references))
+        first = _Trail(self, references)
+        logits = first.advance(start, read_mask(start))
+        trails = {1: first, -1: first.copy()}
+        last = dict.fromkeys(trails, TrackedFrame(start, to_probability(_SHARPNESS * logits), is_key=True))
+        yield last[1]
+        for position, direction in self._walk(start, [*references, *(prompt.position for prompt in earlier)]):
+            clicks = [prompt for prompt in earlier if prompt.position == position]
+            logits = trails[direction].advance(position, read_mask(position), clicks)
+            before, key = last[direction], TrackedFrame(position, to_probability(_SHARPNESS * logits), is_key=True)
+            between = self.shot.interpolate(before.position, before.probability, position, key.probability)
+            yield from (TrackedFrame(*frame, is_key=False) for frame in between)
+            yield key
+            last[direction] = key
+
+    def _walk(self, start: int, extra: Iterable[int]) -> Iterator[tuple[int, int]]:
+        """Yield the key frames and some others, nearest first, each with its direction from `start`, 1 or -1."""
+        others = sorted(set(extra) - {start}, key=lambda position: abs(position - start))
+        sides = self.shot.keys_from(start, 1), self.shot.keys_from(start, -1)
+        for position, _ in groupby(merge(*sides, *([n] for n in others), key=lambda n: (abs(n - start), -n))):
+            yield position, 1 if position > start else -1
+
+    def _create_references(self, prompts: Sequence[Prompt]) -> dict[int, Reference]:
+        """Return the references by position.
+
+        A rough map gives one only if SAM 2 finds from it what most other rough maps show. So neither a frame with half
+        of the object does, nor one with a passer-by.
+        """
+        references, roughs = {}, {}
+        for prompt in prompts:
+            logits = self.segment(prompt)
+            around = logits > 0 if prompt.rough is None else resize_map(prompt.rough, *logits.shape) > 0.5
+            if (logits > 0).any():
+                close_up = self.close_up(prompt.position, around)
+                references[prompt.position] = Reference(logits, close_up.memorize(logits), prompt.rough is None)
+                if prompt.rough is not None:
+                    roughs[prompt.position] = close_up, around
+
+        def agreement(position: int) -> float:
+            memories = [references[position].memory]
+            found = ((close_up.find(memories), mask) for n, (close_up, mask) in roughs.items() if n != position)
+            return float(np.median([iou(result.logits > 0, mask) if result else 0 for result, mask in found] or [1]))
+
+        scores = {position: agreement(position) for position in roughs}
+        needed = max(_MIN_AGREEMENT, _TOLERANCE * max(scores.values(), default=0))
+        return {position: reference for position, reference in references.items() if scores.get(position, 1) >= needed}
+
+
+class _Trail:
+    """Finds an object in one key frame after the other, in one direction."""
+
+    def __init__(self, tracker: Tracker, references: Mapping[int, Reference]) -> None:
+        self._tracker, self._references = tracker, dict(references)
+        self._mask: Mask | None = None  # of the frame before; None if the object was not visible
+        self._memory: Memory | None = None
+        self._area = 0.0  # fraction of the frame to which the object has grown gradually
+
+    def copy(self) -> _Trail:
+        trail = _Trail(self._tracker, self._references)
+        trail._mask, trail._memory, trail._area = self._mask, self._memory, self._area
+        return trail
+
+    def advance(self, position: int, rough: Mask, clicks: Sequence[Prompt] = ()) -> Logits:
+        """Return the logits in the next frame; `rough` is the mask so far, which `clicks` have corrected."""
+        reference = self._references.get(position)
+        if reference and reference.is_exact:
+            self._mask, self._memory = reference.logits > 0, None
+            return reference.logits
+        logits = self._find(position, rough)
+        corrected = _enforce(clicks, logits, rough)
+        if not np.array_equal(corrected > 0, logits > 0) and (corrected > 0).any():
+            memory = self._tracker.close_up(position, corrected > 0).memorize(corrected)
+            self._references[position] = Reference(corrected, memory, is_exact=True)
+            self._mask, self._memory = corrected > 0, None
+        return corrected
+
+    def _find(self, position: int, rough: Mask) -> Logits:
+        # A frame's own memory would repeat its errors.
+        others = sorted(self._references.keys() - {position}, key=lambda other: (abs(other - position), other))
+        memories = [self._references[other].memory for other in others[:_NEAREST] or self._references]
+        around = self._expect(rough)
+        close_up = self._tracker.close_up(position, around)
+        proposal = close_up.find(memories, self._memory)
+        if not proposal or close_up.cuts_off(proposal.logits > 0):
+            wider = self._tracker.close_up(position, around | (proposal.logits > 0) if proposal else around & False)
+            if wider is not close_up:
+                close_up, proposal = wider, wider.find(memories, self._memory)
+        # In close-ups SAM 2 cannot compare sizes, so it may take somebody in front of the camera for the object.
+        area = float(np.mean(proposal.logits > 0)) if proposal else 0
+        largest = max(float(np.mean(reference.logits > 0)) for reference in self._references.values())
+        is_sudden = area > _MAX_GROWTH * max(self._area, largest)
+        self._area = 0 if is_sudden else area
+        if not proposal or not area or (is_sudden and iou(proposal.logits > 0, rough) < 0.5):
+            self._mask = self._memory = None
+            return np.full(rough.shape, -CERTAIN, np.float32)
+        self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
+        return proposal.logits
+
+    def _expect(self, rough: Mask) -> Mask:
+        """Return where the object probably is: in the regions that it was in, unless these are too small for it."""
+        if self._mask is None:
+            return rough
+        regions = touched_regions(rough, self._mask)
+        return regions if regions.sum() > 0.7 * self._mask.sum() else regions | self._mask
+
+
+def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:
+    """Return logits that follow the corrected mask of their frame wherever they contradict one of its points."""
+    for prompt in clicks:
+        for points, is_inside in (prompt.add, True), (prompt.remove, False):
+            wrong = ((logits > 0) != is_inside) & (corrected == is_inside)
+            points = tuple(point for point in points if wrong[cell_at(point, wrong.shape)])
+            region = touched_regions(wrong, draw_points(points, wrong.shape, 0))
+            logits = np.where(region, CERTAIN if is_inside else -CERTAIN, logits)
+    return logits
