@@ -31,8 +31,9 @@ from path import CommandRun, measure_command, render_video, segment
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.files import atomic_path
 from isomer.media import open_frames
-from isomer.model.weights import BUNDLED_WEIGHTS, find_checkpoint
+from isomer.model.weights import find_checkpoint
 from isomer.options import QUALITY_PRESETS
+from isomer.weights import BUNDLED_WEIGHTS
 
 _SPEED = ("frames/s", "x transcode", "x its processor time", "peak MB")
 

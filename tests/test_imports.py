@@ -27,7 +27,8 @@ DIRECT_IMPORTS = {
     "isomer": {"_aliases"},
     "_aliases": {"objects", "segment"},
     "media": set[str](),
-    "model": set[str](),
+    "weights": set[str](),
+    "model": {"weights"},
     "runtime": {"media", "model"},
     "networks": {"runtime"},
     "flow": {"networks"},
@@ -84,7 +85,7 @@ def test_all_folders_have_rules() -> None:
 def test_folders_import_only_allowed_folders(folder: str) -> None:
     allowed = BASE_MODULES | allowed_imports(folder) | {folder}
     imports = imports_by_file(list((HOME / folder).rglob("*.py")))
-    assert any(imports.values())
+    assert any(imports.values()) or not DIRECT_IMPORTS[folder]
     assert {file: imported - allowed for file, imported in imports.items() if imported - allowed} == {}
 
 

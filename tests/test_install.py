@@ -21,9 +21,9 @@ import yaml
 import isomer
 from isomer.cli.main import build_parser, main
 from isomer.errors import how_to_install
-from isomer.model.weights import BUNDLED_WEIGHTS
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
+from isomer.weights import BUNDLED_WEIGHTS
 
 ROOT = Path(__file__).resolve().parents[1]
 SOURCES = sorted((ROOT / "src").rglob("*.py"))

@@ -127,7 +127,9 @@ class SegmenterOptions(OptionGroup):
         python_type="a Backend that runs the main network",
         metavar="B",
     )
-    device: str = option("auto", "PyTorch device: auto, cpu, cuda, cuda:1 or mps", metavar="D")
+    device: str = option(
+        "auto", "where networks run: auto, cpu, cuda, cuda:1, mps, gpu, npu, coreml or directml", metavar="D"
+    )
     flow: str | FlowEstimator | None = option(  # noqa: RUF009
         None,
         "optical flow: dis, or raft for models trained with it (many times slower)",

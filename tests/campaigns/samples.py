@@ -16,7 +16,7 @@ from trial import run
 
 from isomer.flow.flo import write_flo
 from isomer.media.images.files import encode_image, encode_palette, write_image
-from isomer.model.weights import BUNDLED_WEIGHTS
+from isomer.weights import BUNDLED_WEIGHTS
 
 FRAMES, WIDTH, HEIGHT = 10, 96, 64
 

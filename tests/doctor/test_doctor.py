@@ -236,7 +236,7 @@ def test_unwritable_cache_is_reported(tmp_path: Path, capsys: Capture, monkeypat
 
 @pytest.fixture
 def gpu_driver(monkeypatch: Patch) -> None:
-    monkeypatch.setattr("isomer.runtime.create.find_library", lambda name: name)
+    monkeypatch.setattr("isomer.runtime.devices.has_gpu_driver", lambda: True)
 
 
 def test_gpu_without_pytorch_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:

@@ -187,7 +187,7 @@ def test_raft_falls_back_to_onnx_runtime_and_names_the_package_if_both_are_missi
     def find_installed_spec(name: str) -> object:
         return None if name in missing else find_spec(name)
 
-    monkeypatch.setattr("isomer.runtime.bundled.find_spec", find_installed_spec)
+    monkeypatch.setattr("isomer.runtime.devices.find_spec", find_installed_spec)
     monkeypatch.setattr("isomer.errors.find_spec", find_installed_spec)
     blank = np.zeros((64, 64, 3), np.uint8)
     assert RAFTFlow(1, 64).estimate(blank, blank).shape == (64, 64, 2)

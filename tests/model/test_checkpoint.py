@@ -26,12 +26,12 @@ from safetensors.torch import save_file
 from torch import Tensor
 
 from isomer.errors import InputError
-from isomer.model import weights
 from isomer.model.checkpoint import load_checkpoint, load_encoder, save_model
 from isomer.model.config import IsomerConfig
 from isomer.model.encoders import ENCODERS
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model, list_models
+from isomer.weights import BUNDLED_WEIGHTS
 
 MIT = IsomerConfig("mit_b0", "published")
 
@@ -532,12 +532,10 @@ def test_unknown_model_name_gives_a_suggestion() -> None:
     assert "did you mean" not in get_error("xyz", create_model)
 
 
-def test_models_load_weights_from_the_package(model: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(weights, "BUNDLED_WEIGHTS", tmp_path / "weights")
-    assert "those with weights: none)" in get_error("isomer_mobilenet_v2", create_model)
-    save_model(model, tmp_path / "weights" / "isomer_mobilenet_v2.safetensors")
-    assert_same_weights(create_model("isomer_mobilenet_v2"), model)
-    assert "weights: isomer_mobilenet_v2)" in get_error("isomer_swin_tiny", create_model)
+def test_models_load_weights_from_the_package() -> None:
+    expected = load_checkpoint(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.safetensors")
+    assert_same_weights(create_model("isomer_mobilenet_v2"), expected)
+    assert "weights: isomer_mobilenet_v2, isomer_efficientnet_lite0)" in get_error("isomer_swin_tiny", create_model)
     assert "fusion 'isomer', not 'vanilla'" in get_error(
         "isomer_mobilenet_v2", lambda name: create_model(name, fusion="vanilla")
     )

@@ -8,15 +8,15 @@ import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
 
 from isomer.masks import iou
-from isomer.networks.sam2 import MASK_SIDE, SIDE, PointKind, Sam2
-from isomer.objects.close_up import load_sam2
+from isomer.networks.sam2 import MASK_SIDE, SIDE, PointKind, Sam2, load_sam2
+from isomer.runtime import Runtime
 
 FRAMES = list(render_boxes(BOXES, 20))
 
 
 @pytest.mark.parametrize("runtime", ["openvino", "onnx"])
 def test_the_object_of_one_frame_is_found_in_another(runtime):
-    sam = Sam2(runtime)
+    sam = Sam2(Runtime(runtime))
     (first, labels), (last, truth) = FRAMES[0], FRAMES[-1]
     memory = sam.memorize(sam.encode(first.image), (labels == 2) - np.float32(0.5))
     best_proposal = max(sam.decode(sam.attend(sam.encode(last.image), [memory])), key=lambda proposal: proposal.quality)

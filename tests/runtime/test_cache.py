@@ -24,6 +24,15 @@ def delete_files(folder: Path) -> None:
         file.unlink()
 
 
+def overwrite_weights(folder: Path) -> None:
+    """Damage the largest file so that it can still be read."""
+    file = max(folder.iterdir(), key=lambda file: file.stat().st_size)
+    data = bytearray(file.read_bytes())
+    data[len(data) // 2 : len(data) // 2 + 65536] = bytes(65536)
+    file.unlink()  # a backend may have mapped it
+    file.write_bytes(data)
+
+
 @pytest.mark.parametrize("damage", [truncate_files, delete_files], ids=["truncated", "emptied"])
 @pytest.mark.parametrize("backend", ["openvino", "onnx"])
 def test_damaged_network_is_created_again(
@@ -38,9 +47,7 @@ def test_damaged_network_is_created_again(
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     image = np.random.default_rng(0).integers(0, 256, (1, 64, 96, 3), np.uint8)
     expected = create_backend(weights, backend)(image, image)
-    (folder,) = (tmp_path / "isomer").iterdir()
-    for blob in folder.glob("*.blob"):
-        blob.unlink()
+    folder = min((tmp_path / "isomer").iterdir())  # the converted network, not the compiled one
     damage(folder)
     caplog.set_level(logging.INFO, "isomer")
     np.testing.assert_array_equal(create_backend(weights, backend)(image, image), expected)
@@ -54,11 +61,11 @@ def test_damaged_compiled_network_is_compiled_again(tmp_path: Path, monkeypatch:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     image = np.random.default_rng(0).integers(0, 256, (1, 64, 96, 3), np.uint8)
     expected = create_backend("isomer_efficientnet_lite0", "openvino")(image, image)
-    blobs = list(tmp_path.rglob("*.blob"))
-    assert blobs
-    for cut in (2, 10**9):  # halved, then emptied
-        for blob in blobs:
-            blob.write_bytes(blob.read_bytes()[: blob.stat().st_size // cut])
+    for damage in (overwrite_weights, truncate_files):
+        folders = list((tmp_path / "isomer").iterdir())
+        assert len(folders) == 2  # converted and compiled
+        for folder in folders:
+            damage(folder)
         np.testing.assert_array_equal(create_backend("isomer_efficientnet_lite0", "openvino")(image, image), expected)
 
 
@@ -74,7 +81,7 @@ def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog
     assert load_or_create(None, lambda folder: "read", lambda: "made", raise_disk_full) == "made"
 
 
-def test_result_of_a_faster_process_is_used(tmp_path: Path) -> None:
+def test_entry_of_a_faster_process_stays(tmp_path: Path) -> None:
     folder = tmp_path / "openvino-0"
 
     def write_after_other_process(network: str, new_folder: Path) -> None:
@@ -86,7 +93,7 @@ def test_result_of_a_faster_process_is_used(tmp_path: Path) -> None:
         load_or_create(
             folder, lambda folder: (folder / "network").read_text(), lambda: "made", write_after_other_process
         )
-        == "theirs"
+        == "made"
     )
     assert [path.name for path in tmp_path.iterdir()] == [folder.name]
     assert (folder / "network").read_text() == "theirs"
@@ -105,3 +112,18 @@ def test_no_cache_folder_without_a_writable_home(tmp_path: Path, monkeypatch: py
     monkeypatch.delenv("LOCALAPPDATA", raising=False)
     monkeypatch.setattr(Path, "home", raise_no_home)
     assert cache_folder() is None
+
+
+def test_no_entry_without_the_versions_of_packages(tmp_path: Path) -> None:
+    """As in a frozen program."""
+    (tmp_path / "weights.onnx").write_text("weights")
+    assert get_network_folder(tmp_path / "weights.onnx", ("no-such-package",)) is None
+
+
+def test_entry_depends_on_the_weights_beside_a_graph(tmp_path: Path) -> None:
+    (tmp_path / "net.xml").write_text("graph")
+    folders = set()
+    for weights in ("old", "new"):
+        (tmp_path / "net.bin").write_text(weights)
+        folders.add(get_network_folder(tmp_path / "net.xml", ("numpy",)))
+    assert len(folders) == 2

@@ -13,11 +13,12 @@ import pytest
 import isomer
 from isomer.errors import how_to_install
 from isomer.metrics import RegionSimilarity
-from isomer.model.weights import BUNDLED_WEIGHTS, find_int8_graph
+from isomer.model.weights import find_int8_graph
 from isomer.model.zoo import list_models
 from isomer.segment import Segmenter
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
+from isomer.weights import BUNDLED_WEIGHTS
 
 BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.safetensors").is_file()]
 

@@ -5,6 +5,7 @@ import pytest
 
 from isomer.errors import MissingPackageError
 from isomer.flow.correspondence import Correspondence
+from isomer.runtime import Runtime
 from isomer.segment.appearance_features import Appearance, add_logits, load_appearance_network
 
 
@@ -13,7 +14,8 @@ def test_runtimes_agree() -> None:
     pytest.importorskip("onnxruntime")
     image, flow_image = np.random.default_rng(0).integers(0, 256, (2, 64, 96, 3), np.uint8)
     openvino_result, onnx_result = (
-        load_appearance_network(runtime)(image, flow_image) for runtime in ("openvino", "onnx")
+        load_appearance_network(Runtime(runtime, precision="float"))(image, flow_image)
+        for runtime in ("openvino", "onnx")
     )
     assert openvino_result.features.shape == (22, 33, 384)
     assert openvino_result.logits.shape == (44, 66)
@@ -22,9 +24,9 @@ def test_runtimes_agree() -> None:
 
 
 def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.runtime.bundled.find_spec", lambda name: None)
+    monkeypatch.setattr("isomer.runtime.devices.find_spec", lambda name: None)
     monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
-    with pytest.raises(MissingPackageError, match=r"two passes: needs openvino; .*pip install"):
+    with pytest.raises(MissingPackageError, match=r"the network appearance: needs openvino; .*pip install"):
         load_appearance_network()
 
 

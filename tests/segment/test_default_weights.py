@@ -9,9 +9,9 @@ import pytest
 
 from isomer import Segmenter
 from isomer.metrics import RegionSimilarity
-from isomer.model.weights import BUNDLED_WEIGHTS
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
+from isomer.weights import BUNDLED_WEIGHTS
 
 
 def test_default_weights_find_a_drawn_moving_object() -> None:

@@ -9,6 +9,7 @@ from isomer.formats import BATCH_MANIFEST
 from isomer.objects.detail import DetailRefiner, find_close_ups
 from isomer.options import QUALITY_PRESETS, SegmenterOptions, VideoOptions
 from isomer.output_settings import resume_options
+from isomer.runtime import Runtime
 from isomer.synthetic.car_scene import draw_scene
 
 
@@ -30,13 +31,13 @@ def draw_figures(*columns):
 
 @pytest.fixture(scope="module")
 def refiner():
-    return DetailRefiner(224, "int8")
+    return DetailRefiner(224)
 
 
 @pytest.mark.parametrize(("precision", "backend"), [("int8", "auto"), ("float", "openvino"), ("float", "onnx")])
 def test_limbs_of_each_object_return(precision, backend):
     image, mask, rough = draw_figures(100, 500)
-    refined = DetailRefiner(224, precision, backend)(image, rough)
+    refined = DetailRefiner(224, Runtime(backend, precision=precision))(image, rough)
     for half in np.s_[:, :320], np.s_[:, 320:]:
         assert iou(rough[half] > 0.5, mask[half]) < 0.85
         assert iou(refined[half] > 0.5, mask[half]) > 0.92

@@ -33,7 +33,7 @@ from isomer.model.zoo import create_model
 from isomer.objects.detail import DetailRefiner
 from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions
-from isomer.runtime import create_backend
+from isomer.runtime import Runtime, create_backend
 from isomer.runtime.machine import processor
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.key_frames import KeyFrame
@@ -179,7 +179,8 @@ class _Run:
             network = create_model(model)
             parameters = sum(p.numel() for p in network.parameters())
             flops = count_flops(network, self._size)
-        self._flow = create_flow(values.flow) if isinstance(values.flow, str) else values.flow
+        runtime = Runtime(configuration.backend, configuration.device, values.precision)
+        self._flow = create_flow(values.flow, runtime) if isinstance(values.flow, str) else values.flow
         frames = select_key_frames(
             open_frames(video),
             self._flow,
@@ -192,7 +193,7 @@ class _Run:
         images = configuration.batch * values.views
         blank = np.zeros((images, self._size[1], self._size[0], 3), np.uint8)
         self._parts = part_timer(self._backend, blank.shape)
-        self._add_detail = DetailRefiner(values.detail, values.precision, configuration.backend)
+        self._add_detail = DetailRefiner(values.detail, runtime)
         self._add_detail.warm_up()
         for _ in range(3):
             self._backend(blank, blank)

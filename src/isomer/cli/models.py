@@ -1,10 +1,11 @@
-"""List the models, or print a model card."""
+"""List the models and licenses, or print a model card."""
 
 from __future__ import annotations
 
 import argparse
 
 from isomer.options import QualityPreset
+from isomer.weights import NETWORKS
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -24,4 +25,8 @@ def run(arguments: argparse.Namespace) -> int:
     for name in list_models():
         weights = "weights come with the package" if has_weights(name) else "give it weights of your own"
         print(f"{name:26} {weights}{', the default' if name == QualityPreset.model else ''}")
+    print(f"\n{'weights':26} {'purpose':24} {'commercial use':15} license")
+    for spec in NETWORKS.values():
+        is_allowed = "yes" if spec.license.allows_commercial_use else "no"
+        print(f"{spec.name:26} {spec.purpose:24} {is_allowed:15} {spec.license.name}")
     return 0

@@ -13,7 +13,7 @@ from isomer.runtime import machine
 
 def check_gpu() -> CheckResult:
     """Check whether PyTorch, the only backend for GPUs, can use one."""
-    from isomer.runtime.create import has_gpu_driver
+    from isomer.runtime.devices import has_gpu_driver
 
     if not has_gpu_driver():
         return CheckResult("gpu", CheckState.absent, "no GPU driver found")

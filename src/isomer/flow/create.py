@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import FlowEstimator
 from isomer.flow.raft import RAFTFlow
 from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
+from isomer.runtime import Runtime
 
-_ESTIMATORS: dict[str, Callable[[], FlowEstimator]] = {"dis": DISFlow, "raft": RAFTFlow}
 
-
-def create_flow(name: str) -> FlowEstimator:
+def create_flow(name: str, runtime: Runtime = Runtime()) -> FlowEstimator:
     """Return the flow estimator with this name, see `isomer.options.SegmenterOptions.flow`.
 
     Raises:
@@ -21,4 +18,4 @@ def create_flow(name: str) -> FlowEstimator:
         MissingPackageError: The estimator needs a package that is not installed.
     """
     get_options(SegmenterOptions)["flow"].check("flow", name)
-    return _ESTIMATORS[name]()
+    return RAFTFlow(runtime=runtime) if name == "raft" else DISFlow()

@@ -10,7 +10,8 @@ from isomer.errors import ArgumentError
 from isomer.flow.estimator import Flow
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
-from isomer.runtime.bundled import Runtime, load_network
+from isomer.runtime import Runtime
+from isomer.runtime.network import load_network
 
 _STRIDE, _MIN_CELLS = 8, 8  # cells of 8 x 8 pixels; with fewer than 8 per side the coarsest level would be empty
 
@@ -23,7 +24,7 @@ class RAFTFlow:
     Args:
         iterations: Number of refinements; 4 take less than half the time of 12.
         size: Size of the flow: about `size` x `size` pixels with the aspect of the frame, such as 400x224 for 854x480.
-        runtime: Runs the network; by default OpenVINO, or ONNX Runtime if only that is installed.
+        runtime: Backend and device, or the name of a backend; by default the fastest.
         threads: Number of cores to use; by default all, or one if OpenCV uses one, as in a pool of processes.
 
     Raises:
@@ -32,14 +33,15 @@ class RAFTFlow:
     """
 
     def __init__(
-        self, iterations: int = 12, size: int = 300, runtime: Runtime | None = None, threads: int | None = None
+        self, iterations: int = 12, size: int = 300, runtime: Runtime | str | None = None, threads: int | None = None
     ):
         if iterations < 1:
             raise ArgumentError("iterations", iterations, "must be 1 or more; the default is 12")
         if not 64 <= size <= 1024:  # its memory grows with the fourth power
             raise ArgumentError("size", size, "must be 64 to 1024 pixels; the default is 300")
         threads = threads or (1 if cv2.getNumThreads() == 1 else None)
-        self._run = load_network("raft_small", "the flow raft", runtime, threads)  # made by isomer.recipes.raft
+        runtime = runtime if isinstance(runtime, Runtime) else Runtime(runtime or "auto")
+        self._run = load_network("raft_small", runtime, threads=threads)
         self._iterations = iterations
         self._size = size
 

@@ -10,11 +10,12 @@ from typing import Any
 
 from isomer.errors import InputError, reason
 from isomer.model.config import IsomerConfig
+from isomer.weights import NON_COMMERCIAL
 
 HEADER = "isomer"
 """Entry of a safetensors header with all that Isomer stores; the order of several entries would vary."""
 
-WEIGHTS_LICENSE = "LicenseRef-Isomer-Weights"
+WEIGHTS_LICENSE = NON_COMMERCIAL.name
 """Terms of the weights in the package, and of all that is made from them."""
 
 _LICENSES = {

@@ -7,15 +7,12 @@ OpenVINO and ONNX Runtime.
 from __future__ import annotations
 
 import platform
-from importlib import resources
 from pathlib import Path
+
+from isomer.weights import NETWORKS
 
 CHECKPOINTS = (".safetensors", ".pth", ".pth.tar", ".pt", ".ckpt")
 GRAPHS = (".onnx", ".xml")
-
-BUNDLED_WEIGHTS = Path(str(resources.files("isomer"))) / "weights"
-"""Folder of the weights in the package: for each model `<name>.safetensors`, the same as `<name>.onnx`, its card
-`<name>.md`, and for some `<name>_int8.xml` with its `.bin`, the network in 8-bit integers for OpenVINO."""
 
 
 def is_path(model: str | Path) -> bool:
@@ -25,7 +22,9 @@ def is_path(model: str | Path) -> bool:
 
 def find_checkpoint(model: str | Path) -> Path | None:
     """Return the checkpoint of a model given by its path, or by its name if its weights come with the package."""
-    file = Path(model) if is_path(model) else BUNDLED_WEIGHTS / f"{model}.safetensors"
+    if not is_path(model):
+        return _locate(str(model), ".safetensors")
+    file = Path(model)
     return file if file.suffix not in GRAPHS and file.is_file() else None
 
 
@@ -33,13 +32,15 @@ def find_graph(model: str | Path) -> Path | None:
     """Return the graph of a model given by its path, even if the file is missing, or by its name if it has one."""
     if is_path(model):
         return Path(model) if str(model).endswith(GRAPHS) else None
-    file = BUNDLED_WEIGHTS / f"{model}.onnx"
-    return file if file.is_file() else None
+    return _locate(str(model), f"{model}.onnx")
 
 
 def find_int8_graph(model: object) -> Path | None:
     """Return the OpenVINO file in 8-bit integers of a model given by its name, if this processor runs one faster."""
-    if not isinstance(model, str) or is_path(model) or platform.machine() not in ("x86_64", "AMD64"):
+    if not isinstance(model, str) or platform.machine() not in ("x86_64", "AMD64"):
         return None
-    file = BUNDLED_WEIGHTS / f"{model}_int8.xml"
-    return file if file.is_file() else None
+    return _locate(model, "_int8.xml")
+
+
+def _locate(name: str, ending: str) -> Path | None:
+    return NETWORKS[name].locate(ending) if name in NETWORKS else None

@@ -10,6 +10,7 @@ from isomer.errors import InputError, require, suggestion
 from isomer.model import weights
 from isomer.model.card import WEIGHTS_LICENSE, read_card
 from isomer.model.config import FusionName, IsomerConfig
+from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -44,10 +45,9 @@ def model_card(name: str) -> str:
     """
     if weights.is_path(name):
         return read_card(Path(name))
-    cards = {card.stem: card for card in weights.BUNDLED_WEIGHTS.glob("*.md")}
-    if name not in cards:
+    if name not in NETWORKS:
         raise InputError(_no_weights(name) if name in _MODELS else _unknown(name))
-    return cards[name].read_text(encoding="utf-8")
+    return NETWORKS[name].card.read_text(encoding="utf-8")
 
 
 def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: FusionName | None = None) -> Isomer:
@@ -86,7 +86,7 @@ def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: Fusi
     from isomer.model.checkpoint import load_checkpoint
 
     model = load_checkpoint(path)
-    if path.parent == weights.BUNDLED_WEIGHTS:
+    if path.parent == BUNDLED_WEIGHTS:
         model.metadata |= {"license": WEIGHTS_LICENSE, "init": path.stem}
     if fusion is not None and model.config.fusion != fusion:
         raise InputError(

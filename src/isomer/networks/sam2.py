@@ -6,7 +6,9 @@ The weights are in the package, see `weights/sam2.md`.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from enum import IntEnum
+from functools import cache
 from typing import Any, NamedTuple
 
 import cv2
@@ -14,7 +16,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits
-from isomer.runtime.bundled import Runtime, load_network
+from isomer.runtime import Runtime
+from isomer.runtime.network import load_network
 
 SIDE = 448
 """Side of the square to which images are resized: exactly four of the encoder's attention windows."""
@@ -61,14 +64,15 @@ class Memory(NamedTuple):
 
 
 class Sam2:
-    """The network, without any state of a video; `runtime` as for `load_network`."""
+    """The network, without any state of a video."""
 
-    def __init__(self, runtime: Runtime | None = None) -> None:
-        self._encode, self._memorize, self._attend, self._decode = (
-            # The decoder takes little of the time, and in bfloat16 its masks can be far off.
-            load_network(f"sam2_{part}", "SAM 2", runtime, is_static=False, bfloat16=part != "decoder")
-            for part in ("encoder", "memory_encoder", "memory_attention", "decoder")
+    def __init__(self, runtime: Runtime = Runtime()) -> None:
+        self._encode, self._memorize, self._attend = (
+            load_network("sam2", runtime, part, is_static=False)
+            for part in ("encoder", "memory_encoder", "memory_attention")
         )
+        # The decoder takes little of the time, and in bfloat16 its masks can be far off.
+        self._decode = load_network("sam2", replace(runtime, precision="float"), "decoder", is_static=False)
 
     def encode(self, image: NDArray[np.uint8]) -> Features:
         """Return the features of an RGB image, uint8 [H, W, 3]; this takes longer than all other steps together."""
@@ -106,3 +110,7 @@ class Sam2:
             pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
             probability = (cv2.resize(mask, (SIDE, SIDE)) > 0).astype(np.float32)
         return Memory(self._memorize({"coarse": features.coarse.astype(np.float32), "mask": probability})[0], pointer)
+
+
+load_sam2 = cache(Sam2)
+"""Return the network for a runtime; it is loaded once."""

@@ -127,4 +127,4 @@ class AddedObject:
 
 @cache
 def _load_refiner() -> DetailRefiner:
-    return DetailRefiner(_DETAIL_SIZE, "int8")
+    return DetailRefiner(_DETAIL_SIZE)

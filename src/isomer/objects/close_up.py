@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import cache
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, iou
-from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, PromptPoint, Proposal, Sam2
+from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, PromptPoint, Proposal, load_sam2
 
 BACKGROUND = -10.0
 """Logit where the object certainly is not."""
@@ -20,8 +19,6 @@ _MIN_QUALITY = 0.4  # estimated IoU below which a mask is of something else
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask at a point is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
 _BIAS = 0.3  # added to all logits: at this size the network's masks are slightly too small
-
-load_sam2 = cache(Sam2)
 
 
 class CloseUp:

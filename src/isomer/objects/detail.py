@@ -17,8 +17,9 @@ from isomer.flow.motion_cues import CUES, compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, Window, to_logits, to_probability, touched_regions
 from isomer.media.images.resize import downscale, network_size
-from isomer.runtime.bundled import Runtime, load_network
+from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
+from isomer.runtime.network import load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
 _MARGIN = 0.1  # space around an object, as a fraction of its longer side
@@ -35,16 +36,13 @@ class DetailRefiner:
 
     Args:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.
-        precision: One of `isomer.options.PRECISIONS`.
-        backend: That of the main network. Beside `torch`, this one runs in OpenVINO on the processor, in float32.
+        runtime: Backend, device and precision.
     """
 
-    def __init__(self, size: int, precision: str, backend: str = "auto") -> None:
+    def __init__(self, size: int, runtime: Runtime = Runtime()) -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
         threads = max(usable_cores() // 2, 1)  # the other stages need the rest
-        runtime: Runtime | None = "onnx" if backend == "onnx" else None
-        precision = "float" if backend == "torch" else precision
-        self._network = load_network("detail", "adding detail", runtime, threads, precision=precision) if size else None
+        self._network = load_network("detail", runtime, threads=threads) if size else None
 
     def __call__(
         self, image: NDArray[np.uint8], rough: Probability, neighbors: Sequence[Correspondence] = ()

@@ -12,7 +12,8 @@ from numpy.typing import NDArray
 
 from isomer.masks import Probability
 from isomer.media.images.resize import network_size, resize_image
-from isomer.runtime.bundled import load_network
+from isomer.runtime import Runtime
+from isomer.runtime.network import load_network
 
 Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame's sides."""
@@ -57,10 +58,8 @@ class Clicks:
 class MaskCorrector:
     """Corrects the mask of a frame by clicks."""
 
-    def __init__(self) -> None:
-        self._encode, self._decode = (
-            load_network(f"correction_{part}", "correcting masks") for part in ("encoder", "decoder")
-        )
+    def __init__(self, runtime: Runtime = Runtime()) -> None:
+        self._encode, self._decode = (load_network("corrections", runtime, part) for part in ("encoder", "decoder"))
 
     def read_frame(self, image: NDArray[np.uint8]) -> FrameFeatures:
         """Return the features of an RGB image, uint8 [H, W, 3], from `resize_frame`."""

@@ -30,6 +30,7 @@ from isomer.objects.references import Reference, nearest_memories, select_refere
 from isomer.objects.shot_corrections import draw_box, most_frequent_id
 from isomer.objects.shot_frames import find_affected_frames
 from isomer.objects.tracked_object import EditedMaps, FrameTime
+from isomer.runtime import Runtime
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ class ShotRedrawer:
         threshold: float,
         has_detail: bool,
     ) -> None:
-        self._add_detail = DetailRefiner(_SIZE // 2 if has_detail else 0, "float")
+        self._add_detail = DetailRefiner(_SIZE // 2 if has_detail else 0, Runtime(precision="float"))
         self._read_frames, self._maps, self._labels, self._threshold = read_frames, maps, labels, threshold
         self._positions = {frame.index: n for n, frame in enumerate(times)}
         self._ids: list[int] = []  # of the objects that are being redrawn

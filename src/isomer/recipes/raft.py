@@ -20,8 +20,8 @@ from torch import Tensor, nn
 from torch.export import Dim
 
 from isomer.errors import InputError
-from isomer.model.weights import BUNDLED_WEIGHTS
 from isomer.runtime.conversion import export_onnx, remove_debug_info, write_onnx
+from isomer.weights import BUNDLED_WEIGHTS
 
 STRIDE = 8
 """Height and width of a cell in pixels; features and flow are computed on a grid of cells."""

@@ -1,6 +1,7 @@
 """Cache of converted and compiled networks, so that only the first use of a network is slow.
 
-Its files can be deleted at any time. Without a readable and writable folder there is no cache.
+An entry is a folder that appears whole, with the checksums of its files, and never changes: other processes may have
+its files mapped into memory. Entries can be deleted at any time. Without a writable folder there is no cache.
 """
 
 from __future__ import annotations
@@ -9,15 +10,20 @@ import hashlib
 import logging
 import os
 import shutil
-import tempfile
+import zlib
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cache
 from importlib import metadata
 from pathlib import Path
 from typing import TypeVar
+from uuid import uuid4
+
+from isomer.errors import reason
 
 T = TypeVar("T")
+
+_CHECKSUMS = "checksums.txt"
 
 _log = logging.getLogger(__name__)
 
@@ -34,45 +40,59 @@ def cache_folder() -> Path | None:
 
 
 def get_network_folder(weights: Path, packages: tuple[str, ...]) -> Path | None:
-    """Return the cache folder of one network, which also depends on the versions of packages; None without a cache."""
+    """Return the entry of one network, which also depends on the versions of packages; None without a cache."""
     folder = cache_folder()
-    return folder / f"{packages[0]}-{_key(weights, packages)}" if folder else None
+    try:
+        return folder / f"{packages[0]}-{_key(weights, packages)}" if folder else None
+    except metadata.PackageNotFoundError:  # in a frozen program, where entries of other versions could be mistaken
+        return None
+
+
+def derive_folder(folder: Path | None, variant: object) -> Path | None:
+    """Return the entry of a variant of a network, such as one compiled for a shape; its text identifies it."""
+    return folder and folder.with_name(f"{folder.name}-{hashlib.sha256(str(variant).encode()).hexdigest()[:16]}")
 
 
 def load_or_create(
     folder: Path | None, read: Callable[[Path], T], create: Callable[[], T], write: Callable[[T, Path], object]
 ) -> T:
-    """Read a network from its cache folder or, if that is missing or damaged, create it and write it there."""
+    """Read a network from its entry or, if that is missing or damaged, create it and write it there."""
     if folder and folder.is_dir():
-        try:
-            return read(folder)
-        except Exception:  # every runtime has its own exceptions
-            _log.info("%s: damaged; created again", folder)
-            shutil.rmtree(folder, ignore_errors=True)
+        with suppress(Exception):  # every runtime has its own exceptions
+            if (folder / _CHECKSUMS).read_bytes() == _list_checksums(folder):
+                return read(folder)
+        _log.info("%s: damaged; created again", folder)
+        shutil.rmtree(folder, ignore_errors=True)
     network = create()
     if folder:
+        temporary = folder.with_name(f".{uuid4().hex}")
         try:
-            with tempfile.TemporaryDirectory(prefix=f".{folder.name}-", dir=folder.parent) as temporary:
-                complete = Path(temporary) / folder.name
-                complete.mkdir()
-                write(network, complete)
-                with suppress(OSError):  # another process was faster, with the same result
-                    complete.replace(folder)
-            return read(folder)  # as the next start does, so that the compiled network is cached for it too
+            temporary.mkdir()
+            write(network, temporary)
+            (temporary / _CHECKSUMS).write_bytes(_list_checksums(temporary))
+            with suppress(OSError):  # another process was faster, with the same result
+                temporary.replace(folder)
         except (OSError, RuntimeError) as error:  # RuntimeError: from OpenVINO, if the disk is full
-            _log.info("%s: cannot store the converted network there (%s)", folder.parent, _last_line(error))
+            _log.info("%s: cannot store the converted network there (%s)", folder.parent, reason(error))
+        finally:
+            shutil.rmtree(temporary, ignore_errors=True)
     return network
 
 
-def _last_line(error: Exception) -> str:
-    return getattr(error, "strerror", None) or str(error).strip().splitlines()[-1]
+def _list_checksums(folder: Path) -> bytes:
+    """List the CRC-32 of each file, which finds accidental damage several times as fast as a hash."""
+    files = sorted(file for file in folder.glob("[!.]*") if file.name != _CHECKSUMS)
+    return "".join(f"{zlib.crc32(file.read_bytes()):08x} {file.name}\n" for file in files).encode()
 
 
 def _key(weights: Path, packages: tuple[str, ...]) -> str:
     """Hash all that affects the cached files: weights, code of the network, versions of the packages."""
     digest = hashlib.sha256(" ".join(f"{name}=={metadata.version(name)}" for name in packages).encode())
     digest.update(_code())
-    digest.update(hashlib.sha256(weights.read_bytes()).digest())
+    # A graph can have its weights in a file beside it.
+    beside = {".xml": ".bin", ".onnx": ".safetensors"}.get(weights.suffix)
+    for file in (weights, *([weights.with_suffix(beside)] if beside else [])):
+        digest.update(file.read_bytes() if file.is_file() else b"")
     return digest.hexdigest()[:32]
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import sys
-from ctypes.util import find_library
+from collections.abc import Callable
 from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,8 +14,19 @@ from isomer.model.weights import find_int8_graph
 from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
 from isomer.runtime.backend import Backend
+from isomer.runtime.devices import (
+    ONNX_PROVIDERS,
+    OPENVINO_DEVICES,
+    Runtime,
+    has_gpu_driver,
+    list_onnx_devices,
+    list_openvino_devices,
+)
 
 if TYPE_CHECKING:
+    import numpy as np
+    from numpy.typing import NDArray
+
     from isomer.model.network import Isomer
 
 _log = logging.getLogger(__name__)
@@ -31,8 +42,8 @@ def create_backend(
             `.xml` for OpenVINO only.
         name: One of `isomer.options.BACKENDS`. `auto` selects PyTorch for a GPU and for a network in memory, otherwise
             OpenVINO, the fastest on a CPU, or ONNX Runtime if only that is installed.
-        device: A PyTorch device, or `auto` for CUDA, else Apple's MPS, else the CPU. OpenVINO and ONNX
-            Runtime run on the CPU.
+        device: `cpu`; `gpu` or `npu` for OpenVINO; `cuda`, `coreml` or `directml` for ONNX Runtime; a device of
+            PyTorch; or `auto` for CUDA, else Apple's MPS, else the CPU.
         workers: Maximum number of batches to compute in parallel.
         precision: One of `isomer.options.PRECISIONS`. With `int8`, OpenVINO uses 8-bit integers if the model has such a
             file and the processor is from Intel or AMD.
@@ -47,38 +58,72 @@ def create_backend(
     if name == "auto":
         name = _fastest(model, device)
         _log.debug("backend: %s", name)
-    return _load(model, name, device, workers, precision)
+    return _load(model, Runtime(name, device, precision), workers)
 
 
-def _load(model: str | Path | Isomer, name: str, device: str, workers: int, precision: str) -> Backend:
-    if name == "torch":
-        require(f"backend {name}", "torch", "torch", "safetensors")
+def _load(model: str | Path | Isomer, runtime: Runtime, workers: int) -> Backend:
+    if runtime.backend == "torch":
+        require("backend torch", "torch", "torch", "safetensors")
         from isomer.runtime.pytorch import TorchBackend
 
-        return TorchBackend(model, device)
-    if device not in ("auto", "cpu"):
-        raise ArgumentError("device", device, f"{name} runs on the CPU only; use the backend torch")
-    if name == "openvino":
-        require(f"backend {name}", "openvino", "openvino")
-        from isomer.runtime.openvino import OpenVINOBackend
+        return TorchBackend(model, runtime.device)
+    require(f"backend {runtime.backend}", runtime.backend, {"onnx": "onnxruntime"}.get(runtime.backend, "openvino"))
+    target = runtime.on_device()
+    if target is None:
+        devices = list_onnx_devices() if runtime.backend == "onnx" else list_openvino_devices()
+        choices = " or ".join(["cpu", *devices])
+        problem = f"not available in {runtime.backend} here; use {choices}, or another backend"
+        raise ArgumentError("device", runtime.device, problem)
+    on_cpu = _open(model, runtime.on_cpu(), workers)
+    return on_cpu if target.device == "cpu" else _DeviceBackend(model, target, on_cpu)
 
-        return OpenVINOBackend((precision == "int8" and find_int8_graph(model)) or model, workers)
-    require(f"backend {name}", "onnx", "onnxruntime")
-    from isomer.runtime.onnx import OnnxBackend
 
-    return OnnxBackend(model)
+def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1) -> Backend:
+    if target.backend == "onnx":
+        from isomer.runtime.onnx import OnnxBackend
+
+        return OnnxBackend(model, target.device)
+    from isomer.runtime.openvino import OpenVINOBackend
+
+    int8 = target.precision == "int8" and target.device == "cpu" and find_int8_graph(model)
+    return OpenVINOBackend(int8 or model, workers, target.device)
+
+
+class _DeviceBackend(Backend):
+    """The network on a device of OpenVINO or ONNX Runtime, with the self-test that all networks have there."""
+
+    def __init__(self, model: str | Path | Isomer, target: Runtime, on_cpu: Backend) -> None:
+        from isomer.runtime.network import NetworkFunction, SelfTest
+
+        def to_function(backend: Backend) -> NetworkFunction:
+            return lambda inputs: [backend(**inputs)]
+
+        self.stride, self.workers = on_cpu.stride, 1
+        self._run = SelfTest(
+            "the main network", target.device, lambda: to_function(_open(model, target)), lambda: to_function(on_cpu)
+        )
+
+    def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
+        """See `Backend`."""
+        (probabilities,) = self._run({"frames": frames, "flows": flows})
+        return lambda: probabilities
 
 
 def _fastest(model: str | Path | Isomer, device: str) -> str:
-    if not isinstance(model, (str, Path)):
-        return "torch"
-    if _is_openvino_file(model):
+    runtime = Runtime(device=device)
+    if _is_openvino_file(model) or runtime.device_kind in OPENVINO_DEVICES:
         return "openvino"
-    if device not in ("auto", "cpu") or (device == "auto" and _gpu_is_usable()):
+    is_onnx_file = str(model).endswith(".onnx")
+    if runtime.device_kind in ONNX_PROVIDERS and (runtime.device_kind != "cuda" or is_onnx_file):
+        return "onnx"
+    if not isinstance(model, (str, Path)) or (device == "auto" and not is_onnx_file and _gpu_is_usable()):
         return "torch"
-    if find_spec("openvino"):
-        return "openvino"
-    return "onnx" if find_spec("onnxruntime") else "torch"
+    target = runtime.on_device()
+    if target is None or not (find_spec("openvino") or find_spec("onnxruntime")):
+        return "torch"
+    if device not in ("auto", "cpu") and _gpu_is_usable():
+        return "torch"  # which needs no conversion of checkpoints
+    return target.backend
 
 
 def _is_openvino_file(model: object) -> bool:
@@ -86,17 +131,12 @@ def _is_openvino_file(model: object) -> bool:
     return isinstance(model, (str, Path)) and str(model).endswith(".xml")
 
 
-def has_gpu_driver() -> bool:
-    """Whether there is a driver for a GPU that PyTorch supports; Macs always have one."""
-    return sys.platform == "darwin" or any(map(find_library, ("cuda", "nvcuda", "amdhip64")))
-
-
 def _gpu_is_usable() -> bool:
     """Whether PyTorch can use a GPU. It is only imported if there is a driver, because that takes seconds."""
     if not has_gpu_driver():
         return False
     if find_spec("torch") is None:
-        if sys.platform != "darwin":
+        if sys.platform != "darwin" and "cuda" not in list_onnx_devices():
             _log.info("there is a GPU, but PyTorch is not installed; %s", how_to_install("torch"))
         return False
     from isomer.runtime.pytorch import best_device

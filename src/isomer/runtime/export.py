@@ -136,9 +136,9 @@ def _write_onnx(graph: Graph, path: Path) -> None:
 
 
 def _load_onnx(path: Path) -> _Runner:
-    from isomer.runtime.onnx_core import ort
+    from isomer.runtime.onnx_core import open_session
 
-    session = ort.InferenceSession(str(path), providers=["CPUExecutionProvider"])
+    session = open_session(path)
     return lambda frames, flows: np.asarray(session.run(None, dict(zip(INPUTS, (frames, flows), strict=True)))[0])
 
 

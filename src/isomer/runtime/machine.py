@@ -4,12 +4,16 @@ from __future__ import annotations
 
 import os
 import platform
+import re
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 _CPU_INFO = Path("/proc/cpuinfo")
 # Limits of a container: control groups of version 2 and 1.
 _MEMORY_LIMITS = (Path("/sys/fs/cgroup/memory.max"), Path("/sys/fs/cgroup/memory/memory.limit_in_bytes"))
+_NO_MEMORY = re.compile("bad.alloc|(failed to|can.?n?o?t) allocate|out of memory", re.IGNORECASE)
 
 
 def processor() -> str:
@@ -30,6 +34,17 @@ def memory_limit() -> int | None:
     if sys.platform != "win32":
         limits.append(os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES"))
     return min((limit for limit in limits if limit is not None), default=None)
+
+
+@contextmanager
+def report_lack_of_memory() -> Iterator[None]:
+    """Raise MemoryError for a failed allocation, which runtimes report as any other error."""
+    try:
+        yield
+    except Exception as error:
+        if _NO_MEMORY.search(str(error)):
+            raise MemoryError(str(error)) from error
+        raise
 
 
 def open_file_limit() -> int | None:

@@ -14,6 +14,7 @@ from isomer.errors import InputError
 from isomer.model.weights import find_checkpoint, find_graph
 from isomer.runtime.backend import Backend
 from isomer.runtime.cache import get_network_folder, load_or_create
+from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
 
 if TYPE_CHECKING:
@@ -25,18 +26,18 @@ _STRIDE = (["isomer", "stride"], ["framework", "stride"])  # from `to_openvino`,
 
 
 class OpenVINOBackend(Backend):
-    """The network in OpenVINO on the CPU; see `Backend`, and `create_backend` for the models it runs.
+    """The network in OpenVINO; see `Backend`, and `create_backend` for the models it runs.
 
     Batches that are computed in parallel, at most four, share the cores: each takes longer than alone, but no core
     waits for another.
     """
 
-    def __init__(self, model: str | Path | Isomer, workers: int = 1):
+    def __init__(self, model: str | Path | Isomer, workers: int = 1, device: str = "cpu"):
         network, cache_folder = _load(model)
         self.stride = int(network.get_rt_info(_stride_key(network)).value)
         self.workers = min(workers, _MAX_WORKERS)
         # Compiles the network for one input shape, which is faster than dynamic shapes; takes options of OpenVINO too.
-        compile_for = self.compile = partial(_compile, network, cache_folder, self.workers)
+        compile_for = self.compile = partial(_compile, network, cache_folder, device, self.workers)
 
         @lru_cache(maxsize=4)
         def compiled_for(shape: tuple[int, ...]) -> tuple[ov.CompiledModel, list[ov.InferRequest]]:
@@ -48,13 +49,15 @@ class OpenVINOBackend(Backend):
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
         """See `Backend`. Call it from one thread: OpenVINO's Python binding can deadlock with two."""
-        compiled, idle = self._compiled_for(frames.shape)
-        request = idle.pop() if idle else compiled.create_infer_request()
         inputs = [frames, flows]
-        request.start_async(inputs, share_inputs=True)
+        with report_lack_of_memory():
+            compiled, idle = self._compiled_for(frames.shape)
+            request = idle.pop() if idle else compiled.create_infer_request()
+            request.start_async(inputs, share_inputs=True)
 
         def result() -> NDArray[np.float32]:
-            request.wait()
+            with report_lack_of_memory():
+                request.wait()
             inputs.clear()  # OpenVINO used their memory until now
             probabilities = np.array(request.get_output_tensor().data, np.float32)
             idle.append(request)
@@ -64,12 +67,15 @@ class OpenVINOBackend(Backend):
 
 
 def _compile(
-    network: ov.Model, cache_folder: Path | None, streams: int, shape: tuple[int, ...], **options: object
+    network: ov.Model, cache_folder: Path | None, device: str, streams: int, shape: tuple[int, ...], **options: object
 ) -> ov.CompiledModel:
-    model = network.clone()
-    model.reshape({port: ov.PartialShape(list(shape)) for port in model.inputs})
-    settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()} | options
-    return compile_model(model, settings, cache_folder)
+    def reshape() -> ov.Model:
+        model = network.clone()
+        model.reshape({port: ov.PartialShape(list(shape)) for port in model.inputs})
+        return model
+
+    settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()} if device == "cpu" else {}
+    return compile_model(reshape, shape, device, settings | options, cache_folder)
 
 
 def _load(model: str | Path | Isomer) -> tuple[ov.Model, Path | None]:

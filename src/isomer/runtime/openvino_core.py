@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-import logging
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import cache
+from io import BytesIO
 from pathlib import Path
 from typing import Any
+
+from isomer.runtime.cache import derive_folder, load_or_create
+from isomer.runtime.machine import usable_cores
 
 
 @contextmanager
@@ -30,7 +33,7 @@ with hide_packages("openvino_telemetry", "openvino.tools.ovc"):
 
 __all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov"]
 
-_log = logging.getLogger(__name__)
+_COMPILED = "network.blob"
 
 
 def _convert_model(*arguments: Any, **options: Any) -> ov.Model:
@@ -53,14 +56,21 @@ def core() -> ov.Core:
     return ov.Core()
 
 
-def compile_model(model: ov.Model, settings: dict[str, object], cache_folder: Path | None) -> ov.CompiledModel:
-    """Compile a model for the CPU; one from the cache takes less than half the time."""
-    if cache_folder:
-        try:
-            return core().compile_model(model, "CPU", settings | {"CACHE_DIR": str(cache_folder)})
-        except RuntimeError:
-            _log.info("%s: unreadable or full; the network is compiled without it", cache_folder)
-    return core().compile_model(model, "CPU", settings)
+def compile_model(
+    read: Callable[[], ov.Model], shapes: object, device: str, settings: dict[str, object], cache_folder: Path | None
+) -> ov.CompiledModel:
+    """Compile the model that `read` returns for these shapes; one from the cache takes less than half the time.
+
+    OpenVINO's own cache is not used: it checks no file, and overwrites those that other processes have mapped.
+    """
+    device = device.upper().replace(":", ".")
+    hardware = [core().get_property(device, name) for name in ("FULL_DEVICE_NAME", "OPTIMIZATION_CAPABILITIES")]
+    return load_or_create(
+        derive_folder(cache_folder, (shapes, hardware, settings, usable_cores())),
+        lambda folder: core().import_model(BytesIO((folder / _COMPILED).read_bytes()), device, settings),
+        lambda: core().compile_model(read(), device, settings),
+        lambda compiled, folder: (folder / _COMPILED).write_bytes(compiled.export_model().getbuffer()),
+    )
 
 
 def fold_constants(model: ov.Model) -> ov.Model:

@@ -13,6 +13,7 @@ from isomer.errors import ArgumentError
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
 from isomer.runtime.backend import Backend
+from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.uint8_network import Uint8Network
 
 
@@ -35,7 +36,7 @@ class TorchBackend(Backend):
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
         """See `Backend`."""
         inputs = (torch.from_numpy(images).to(self.device) for images in (frames, flows))
-        with torch.autocast(self.device.type, torch.bfloat16, enabled=self._bfloat16):
+        with report_lack_of_memory(), torch.autocast(self.device.type, torch.bfloat16, enabled=self._bfloat16):
             probabilities = self._run(*inputs)
         array: NDArray[np.float32] = probabilities.float().cpu().numpy()
         return lambda: array

@@ -14,7 +14,8 @@ from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import warp_backward
 from isomer.masks import Probability
 from isomer.networks.appearance import create_inputs
-from isomer.runtime.bundled import Runtime, load_network
+from isomer.runtime import Runtime
+from isomer.runtime.network import load_network
 
 _WEIGHT = np.float32(0.4)
 """Weight of the network's logits in those of the maps; chosen on the held-out sequences."""
@@ -50,17 +51,9 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Appearance
 """Function from an RGB image and its flow image, both uint8 [H, W, 3]."""
 
 
-def load_appearance_network(runtime: Runtime | None = None, *, bfloat16: bool = False) -> AppearanceFunction:
-    """Load the network.
-
-    Args:
-        runtime: Runs the network, see `load_network`.
-        bfloat16: As for `load_network`.
-
-    Raises:
-        MissingPackageError: The runtime is not installed.
-    """
-    run = load_network("appearance", "two passes", runtime, bfloat16=bfloat16)  # see `convert_appearance`
+def load_appearance_network(runtime: Runtime = Runtime()) -> AppearanceFunction:
+    """Load the network; raises MissingPackageError if the backend is not installed."""
+    run = load_network("appearance", runtime)
 
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Appearance:
         [patches] = run(create_inputs(image, flow_image))

@@ -28,7 +28,7 @@ from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
 from isomer.prefetch import Stages
-from isomer.runtime import Backend, create_backend
+from isomer.runtime import Backend, Runtime, create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
@@ -110,17 +110,17 @@ class Segmenter:
         options = SegmenterOptions.from_dict(locals())
         check_process()
         preset = options.preset_values
+        self.runtime = Runtime.from_options(options)
         threads = usable_cores() if ahead else 1
         if isinstance(backend, str):
             self._backend = create_backend(preset.model, backend, device, threads, preset.precision)
         else:  # it runs the main network only
-            self._backend, backend = backend, "auto"
-        estimator = create_flow(preset.flow) if isinstance(preset.flow, str) else preset.flow
+            self._backend = backend
+        estimator = create_flow(preset.flow, self.runtime) if isinstance(preset.flow, str) else preset.flow
         self._inputs = InputBuilder(estimator, preset, self._backend.stride, max_step)
         self._runner = BatchRunner(self._backend, batch, preset.views)
-        is_reduced = preset.precision != "float"
-        self._compute_appearance = load_appearance_network(bfloat16=is_reduced) if preset.passes > 1 else None
-        self._refiner = DetailRefiner(preset.detail, preset.precision, backend)
+        self._compute_appearance = load_appearance_network(self.runtime) if preset.passes > 1 else None
+        self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset
         self._edges = edges
         self._window = None if crop is None else parse_crop(str(crop))

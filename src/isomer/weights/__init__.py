@@ -1,0 +1,125 @@
+"""The table of all weights. Their files and cards lie beside it, and are found only by `NetworkSpec.locate`."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NamedTuple
+
+BUNDLED_WEIGHTS = Path(__file__).parent
+"""Folder of the weights in the package."""
+
+
+class License(NamedTuple):
+    """Terms of some weights, as their source states them."""
+
+    name: str  # SPDX expression
+    allows_commercial_use: bool
+
+
+APACHE = License("Apache-2.0", True)
+BSD = License("BSD-3-Clause", True)
+NON_COMMERCIAL = License("LicenseRef-Isomer-Weights", False)
+
+
+class HubFile(NamedTuple):
+    """A file on the Hugging Face Hub that cannot change."""
+
+    repository: str
+    revision: str  # hash of the commit
+    name: str
+    sha256: str
+
+
+@dataclass(frozen=True)
+class NetworkSpec:
+    """One set of weights.
+
+    Attributes:
+        name: Name of the weights and of their card.
+        purpose: What the network does, for lists and messages.
+        license: Terms of use.
+        files: Files in the package: `.onnx` for all backends, `.safetensors` for PyTorch, and `_int8.xml` with its
+            `.bin` for OpenVINO. A network of several parts has one `*_<part>.onnx` for each.
+        size: The network is made for inputs of about `size` x `size` pixels.
+        precisions: Number formats in which it is accurate enough.
+        hub: Where weights that are not in the package come from.
+    """
+
+    name: str
+    purpose: str
+    license: License
+    files: tuple[str, ...]
+    size: int
+    precisions: tuple[str, ...] = ("float32",)
+    hub: HubFile | None = None
+
+    @property
+    def card(self) -> Path:
+        """Description in Markdown: data, terms, recipe and limits."""
+        return BUNDLED_WEIGHTS / f"{self.name}.md"
+
+    def locate(self, ending: str) -> Path | None:
+        """Return the path of the file whose name has this ending, or None if there is none."""
+        return next((BUNDLED_WEIGHTS / file for file in self.files if file.endswith(ending)), None)
+
+
+def _name_files(prefix: str, *endings: str) -> tuple[str, ...]:
+    return tuple(prefix + ending for ending in endings)
+
+
+NETWORKS = {
+    spec.name: spec
+    for spec in (
+        NetworkSpec(
+            "isomer_efficientnet_lite0",
+            "finds the main object",
+            NON_COMMERCIAL,
+            _name_files("isomer_efficientnet_lite0", ".onnx", ".safetensors", "_int8.xml", "_int8.bin"),
+            384,
+            ("float32", "bfloat16", "int8"),
+        ),
+        NetworkSpec(
+            "isomer_mobilenet_v2",
+            "finds the main object",
+            NON_COMMERCIAL,
+            _name_files("isomer_mobilenet_v2", ".onnx", ".safetensors"),
+            384,
+            ("float32", "bfloat16"),
+        ),
+        NetworkSpec(
+            "detail",
+            "adds limbs and outlines",
+            NON_COMMERCIAL,
+            _name_files("detail", ".onnx", "_int8.xml", "_int8.bin"),
+            256,
+            ("float32", "int8"),
+        ),
+        NetworkSpec(
+            "appearance",
+            "compares regions",
+            License(f"{APACHE.name} AND {NON_COMMERCIAL.name}", False),
+            ("appearance.onnx",),
+            376,
+            ("float32", "bfloat16"),
+        ),
+        NetworkSpec(
+            "sam2",
+            "tracks a given object",
+            APACHE,
+            _name_files("sam2_", "encoder.onnx", "memory_encoder.onnx", "memory_attention.onnx", "decoder.onnx"),
+            448,
+            ("float32", "bfloat16"),
+        ),
+        NetworkSpec(
+            "corrections",
+            "applies clicks",
+            NON_COMMERCIAL,
+            _name_files("correction_", "encoder.onnx", "decoder.onnx"),
+            384,
+        ),
+        # In bfloat16 its flow would differ by 0.1 pixels.
+        NetworkSpec("raft_small", "estimates optical flow", BSD, ("raft_small.onnx",), 300),
+    )
+}
+"""All weights by name."""

@@ -1,0 +1,137 @@
+"""Selection of devices, with stand-ins: no machine of this project has one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+
+from isomer.errors import InputError
+from isomer.runtime import Runtime, create_backend, devices, network
+from isomer.runtime.machine import report_lack_of_memory
+from isomer.runtime.network import SelfTest, load_network
+from isomer.segment import Segmenter
+from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
+
+Patch = pytest.MonkeyPatch
+IMAGES = np.random.default_rng(0).integers(0, 256, (1, 64, 64, 3), np.uint8)
+
+
+@pytest.fixture
+def all_devices(monkeypatch: Patch) -> None:
+    monkeypatch.setattr(devices, "list_openvino_devices", lambda: ["gpu", "gpu:1", "npu"])
+    monkeypatch.setattr(devices, "list_onnx_devices", lambda: list(devices.ONNX_PROVIDERS))
+
+
+@pytest.mark.parametrize(
+    ("backend", "device", "expected"),
+    [
+        ("auto", "gpu:1", ("openvino", "gpu:1")),
+        ("auto", "npu", ("openvino", "npu")),
+        ("torch", "cuda:1", ("onnx", "cuda:1")),
+        ("torch", "mps", ("onnx", "coreml")),
+        ("onnx", "directml", ("onnx", "directml")),
+        ("onnx", "cpu", ("onnx", "cpu")),
+        ("onnx", "gpu", None),
+        ("openvino", "cuda", None),
+        ("auto", "gpu:2", None),
+        ("auto", "cuda:x", None),
+    ],
+)
+def test_a_device_selects_its_backend(all_devices: None, backend: str, device: str, expected: object) -> None:
+    target = Runtime(backend, device).on_device()
+    assert (target and (target.backend, target.device)) == expected
+
+
+@pytest.mark.parametrize(("has_driver", "expected"), [(True, "cuda"), (False, "cpu")])
+def test_auto_takes_cuda_or_the_processor(
+    all_devices: None, monkeypatch: Patch, has_driver: bool, expected: str
+) -> None:
+    monkeypatch.setattr("sys.platform", "linux")
+    monkeypatch.setattr(devices, "has_gpu_driver", lambda: has_driver)
+    assert Runtime().on_device() == Runtime("onnx" if has_driver else "openvino", expected)
+
+
+def test_a_missing_device_is_refused() -> None:
+    with pytest.raises(InputError, match="device=npu:7: not available in openvino here; use cpu"):
+        create_backend("isomer_mobilenet_v2", device="npu:7")
+
+
+def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monkeypatch: Patch) -> None:
+    """The stand-in for CUDA is the processor."""
+    pytest.importorskip("onnxruntime")
+    from isomer.runtime import onnx, onnx_core
+
+    open_session, on_device = onnx_core.open_session, []
+
+    def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None) -> Any:
+        if device == "cuda:1":
+            on_device.append(file.stem)
+        return open_session(file)
+
+    for module in (onnx, onnx_core):
+        monkeypatch.setattr(module, "open_session", open_on_processor)
+    segmenter = Segmenter(size=64, detail=64, flow="raft", backend="onnx", device="cuda:1", ahead=0)
+    segmenter.warm_up(64, 64)
+    assert len(list(segmenter([IMAGES[0], np.roll(IMAGES[0], 2, 0)]))) == 2
+    assert sorted(on_device) == ["detail", "isomer_efficientnet_lite0", "raft_small"]
+
+
+def test_a_device_that_does_not_start_gives_the_result_of_the_processor(
+    all_devices: None, monkeypatch: Patch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr(devices, "list_openvino_devices", lambda: ["gpu:7"])
+    expected, actual = (
+        load_network("corrections", Runtime(device=device), "encoder")({"image": IMAGES}) for device in ("cpu", "gpu:7")
+    )
+    np.testing.assert_array_equal(actual, expected)
+    (note,) = caplog.messages
+    assert note.startswith("gpu:7: fails with corrections (")
+
+
+def test_a_device_of_pytorch_alone_is_noted_once(caplog: pytest.LogCaptureFixture) -> None:
+    network._note_missing_device.cache_clear()
+    for name in ("detail", "raft_small"):
+        load_network(name, Runtime("torch", "xpu"))
+    assert len(caplog.messages) == 1
+
+
+@pytest.mark.parametrize(
+    ("on_device", "results", "notes"),
+    [
+        (lambda x: x * 1.01, [1.01, 2.02, 3.03], 0),
+        (lambda x: x * 2, [1, 2, 3], 1),
+        (lambda x: x * np.nan, [1, 2, 3], 1),
+        (lambda x: {1: x * 1.01}[int(x[0])], [1.01, 2, 3], 1),
+    ],
+    ids=["rounds", "wrong", "not a number", "fails later"],
+)
+def test_self_test(
+    on_device: Callable[[Any], Any], results: list[float], notes: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    run = SelfTest("net", "gpu", lambda: lambda inputs: [on_device(inputs["x"])], lambda: lambda inputs: [inputs["x"]])
+    assert [run({"x": np.array([x])})[0][0] for x in (1.0, 2.0, 3.0)] == pytest.approx(results)
+    assert len(caplog.messages) == notes
+
+
+@pytest.mark.parametrize(
+    ("message", "expected"),
+    [
+        ("Failed to allocate 2147483648 bytes of memory", MemoryError),
+        ("std::bad_alloc", MemoryError),
+        ("DefaultCPUAllocator: can't allocate memory", MemoryError),
+        ("CUDA out of memory", MemoryError),
+        ("shapes are incompatible", RuntimeError),
+    ],
+)
+def test_failed_allocations_are_memory_errors(message: str, expected: type[Exception]) -> None:
+    with pytest.raises(expected), report_lack_of_memory():
+        raise RuntimeError(message)
+
+
+def test_the_table_lists_all_files_of_weights() -> None:
+    listed = {name for spec in NETWORKS.values() for name in (*spec.files, spec.card.name)}
+    assert listed == {file.name for file in BUNDLED_WEIGHTS.glob("[!_.]*")}
