@@ -12,7 +12,6 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.segment.edges import refinement, stream
 from isomer.segment.edges.guided_filter import GuidedFilter, apply_fit
 from isomer.segment.edges.refinement import EdgeRefiner
-from isomer.segment.edges.trimap import sample_planes
 
 Plane = NDArray[np.float32]
 
@@ -25,6 +24,10 @@ def coarsen(alpha: Plane, cell: int = 8) -> Plane:
     """Return a matte as a network would predict it: correct, but coarse."""
     small = cv2.resize(alpha, None, fx=1 / cell, fy=1 / cell, interpolation=cv2.INTER_AREA)
     return np.asarray(cv2.resize(small, alpha.shape[::-1]), np.float32)
+
+
+def estimate_alpha(image: NDArray[np.uint8], probability: Plane) -> Plane:
+    return EdgeRefiner(image, probability).matte() / np.float32(255)
 
 
 def test_guided_filter_fit_equals_least_squares_in_each_window() -> None:
@@ -63,17 +66,6 @@ def test_refinement_adds_no_small_regions_or_holes(seed: int) -> None:
             assert old[region].mean() >= 0.5 or region.sum() > 50
 
 
-def test_planes_are_sampled_as_if_they_were_resized_to_their_window() -> None:
-    planes = list(np.random.default_rng(0).random((5, 12, 20), np.float32))
-    window, sampled = np.s_[30:210, 50:310], np.zeros((5, 240, 320), np.float32)
-    batches = list(sample_planes(planes, window, np.arange(240 * 320), 320))
-    assert len(batches) > 1
-    for pixels, values in batches:
-        sampled.reshape(5, -1)[:, pixels] = values
-    for plane, result in zip(planes, sampled, strict=True):
-        np.testing.assert_allclose(result[window], cv2.resize(plane, (260, 180)), atol=0.03)  # OpenCV 4: 1/32 cell
-
-
 def test_guided_filter_preserves_a_linear_function_of_color() -> None:
     image = noise(40, 50)
     values = np.asarray(image @ np.array([0.5, -0.2, 0.3]) / 255 + 0.1, np.float32)
@@ -105,7 +97,7 @@ def test_shifted_edge_is_aligned_with_the_image(size: tuple[int, int]) -> None:
     image = np.asarray(image + noise(*size) % 8, np.uint8)
     shifted_map = coarsen(np.roll(disc, max(2, height // 120), axis=1))
     initial_error = np.mean((shifted_map >= 0.5) != (disc > 0))
-    for actual in (EdgeRefiner(image, shifted_map).refined(), EdgeRefiner(image, shifted_map).opacity()):
+    for actual in (EdgeRefiner(image, shifted_map).refined(), estimate_alpha(image, shifted_map)):
         assert actual.dtype == np.float32
         assert actual.shape == size
         assert actual.min() >= 0
@@ -116,7 +108,7 @@ def test_shifted_edge_is_aligned_with_the_image(size: tuple[int, int]) -> None:
 def test_refinement_keeps_certain_pixels() -> None:
     probability = np.zeros((64, 96), np.float32)
     assert np.array_equal(EdgeRefiner(noise(64, 96), probability).refined(), probability)
-    assert not EdgeRefiner(noise(64, 96), probability).opacity().any()
+    assert not estimate_alpha(noise(64, 96), probability).any()
     probability[:, 48:] = 1
     actual = EdgeRefiner(noise(64, 96), probability).refined()
     assert np.array_equal(actual[:, :20], probability[:, :20])
@@ -128,7 +120,7 @@ def test_matte_drops_small_regions_and_closes_small_holes() -> None:
     probability[60:180, 80:240] = 1
     probability[118:122, 158:162] = 0
     probability[20:24, 20:24] = 0.9
-    alpha = EdgeRefiner(np.full((240, 320, 3), 128, np.uint8), probability).opacity()
+    alpha = estimate_alpha(np.full((240, 320, 3), 128, np.uint8), probability)
     assert alpha[112:128, 152:168].min() > 0.9
     assert alpha[10:34, 10:34].max() < 0.1
 
@@ -141,7 +133,7 @@ def test_a_matte_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     region = cv2.dilate(((exposed.alpha > 0.02) & (exposed.alpha < 0.98)).view(np.uint8), np.ones((11, 11))) > 0
     ramp = np.clip(2 * probability - np.float32(0.5), 0, 1)
     errors = []
-    for alpha in (ramp, EdgeRefiner(exposed.image, probability).opacity()):
+    for alpha in (ramp, estimate_alpha(exposed.image, probability)):
         measure = SAD()
         measure.step(alpha, exposed.alpha, region)
         errors.append(measure.result())
@@ -152,7 +144,7 @@ def test_certain_pixels_are_opaque_on_a_cluttered_background() -> None:
     for seed in range(3):
         image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), "hair", (427, 240), crowd=50).expose(3)
         is_inside = cv2.erode(alpha, np.ones((11, 11))) == 1
-        assert np.mean(EdgeRefiner(image, coarsen(alpha)).opacity()[is_inside] < 0.9) < 0.01
+        assert np.mean(estimate_alpha(image, coarsen(alpha))[is_inside] < 0.9) < 0.01
 
 
 def test_uncertain_limb_is_not_transparent() -> None:
@@ -161,7 +153,7 @@ def test_uncertain_limb_is_not_transparent() -> None:
     probability[40:200, 150:230] = 1
     probability[90:150, 230:330] = 0.6
     image = cv2.GaussianBlur(noise(240, 427), (0, 0), 4)
-    limb = EdgeRefiner(image, probability).opacity()[105:135, 245:315]
+    limb = estimate_alpha(image, probability)[105:135, 245:315]
     assert np.mean((limb > 0.1) & (limb < 0.9)) < 0.01
     assert limb.mean() > 0.9
 
@@ -169,13 +161,13 @@ def test_uncertain_limb_is_not_transparent() -> None:
 def test_alpha_is_averaged_along_the_flow_where_frames_match() -> None:
     image = noise(60, 80)
     shifted_image = np.roll(image, 3, axis=1)
-    alpha = np.zeros((60, 80), np.float32)
-    alpha[:, 30:50] = 0.9
+    alpha = np.zeros((60, 80), np.uint8)
+    alpha[:, 30:50] = 230
     flow = np.full((30, 40, 2), (-1.5, 0), np.float32)  # half the size: three pixels of the frame's
     smoother = stream.MatteSmoother()
     assert np.array_equal(smoother(image, alpha, None), alpha)
     actual = smoother(shifted_image, np.zeros_like(alpha), flow)
-    np.testing.assert_allclose(actual[:, 35:51], 0.9 * 0.8 / 1.8, atol=0.01)
+    np.testing.assert_allclose(actual[:, 35:51], 230 * 0.8 / 1.8, atol=1)
     assert actual[:, :30].max() == 0
     assert np.array_equal(smoother(noise(60, 80, 9), alpha, None), alpha)
 

@@ -17,7 +17,7 @@ from isomer.errors import ArgumentError, suggestion
 from isomer.files import suggest_file
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_image
-from isomer.media.images.resize import resize_image
+from isomer.media.images.resize import downscale, resize_image
 from isomer.media.reading.source import open_frames
 
 _COLORS = {
@@ -69,7 +69,7 @@ class ColorBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
-        return np.full(image.shape, self.rgb, np.uint8)
+        return np.tile(np.array(self.rgb * image.shape[1], np.uint8), image.shape[0]).reshape(image.shape)
 
 
 @dataclass(frozen=True)
@@ -87,12 +87,11 @@ class BlurBackground(Background):
         size = (max(1, width // scale), max(1, height // scale))
         sigma = radius / scale
         margin = np.ones((2 * math.ceil(sigma / 2) + 1,) * 2, np.uint8)  # the mask may end within the object
-        weights = cv2.erode(cv2.resize(255 - alpha, size, interpolation=cv2.INTER_AREA), margin).astype(np.float32)
-        colors = cv2.resize(image, size, interpolation=cv2.INTER_AREA).astype(np.float32) * weights[..., None]
+        weights = cv2.erode(~downscale(alpha, size), margin).astype(np.float32)
+        colors = downscale(image, size).astype(np.float32) * weights[..., None]
         color_sums, weight_sums = (cv2.GaussianBlur(values, (0, 0), sigma) for values in (colors, weights))
         blurred = color_sums / np.maximum(weight_sums, 1e-3)[..., None]  # the object covers pixels without weight
-        enlarged = cv2.resize(blurred, (width, height), interpolation=cv2.INTER_LINEAR)
-        return np.asarray(np.rint(enlarged), image.dtype)
+        return np.asarray(cv2.resize(np.rint(blurred).astype(image.dtype), (width, height)), image.dtype)
 
 
 class ImageBackground(Background):

@@ -18,7 +18,7 @@ from isomer.media.images.color import ColorSpace, from_sdr
 from isomer.media.labels import LabelMap, extend_labels
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.background import Background, open_background
-from isomer.media.writing.foreground import estimate_foreground
+from isomer.media.writing.foreground import cut_out, place_over
 from isomer.media.writing.overlay import draw_object_overlay, draw_overlay
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.spool import probability_to_uint8
@@ -78,11 +78,12 @@ def render_labels_and_probabilities(frame: SegmentedFrame, options: RenderOption
 def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return the alpha channel: the matte if there is one, else the probability around the threshold, made steeper."""
     if frame.alpha is not None:
-        alpha = np.rint(frame.alpha * 255)
+        alpha = cv2.convertScaleAbs(frame.alpha, alpha=255)
     else:
-        reach = min(_MAX_EDGE, options.threshold, 1 - options.threshold)
-        alpha = np.clip((frame.probability - options.threshold) * (127.5 / reach) + 127.5, 0, 255)
-    adjusted = _adjust(alpha.astype(np.uint8), options)
+        slope = 127.5 / min(_MAX_EDGE, options.threshold, 1 - options.threshold)
+        offset = 127 - slope * options.threshold
+        alpha = cv2.addWeighted(frame.probability, slope, frame.probability, 0, offset, dtype=cv2.CV_8U)
+    adjusted = _adjust(np.asarray(alpha, np.uint8), options)
     if options.feather:
         adjusted = np.asarray(cv2.GaussianBlur(adjusted, (0, 0), options.feather / 2), np.uint8)
     return adjusted
@@ -90,13 +91,13 @@ def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.ui
 
 def render_cutout(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the object as RGBA; transparent pixels far from it are black, which compresses well."""
-    return _cut_out(frame.image, render_matte(frame, options))
+    return cut_out(frame.image, render_matte(frame, options))
 
 
 def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the same with all bits of the source, in its color space."""
     image = frame.image if frame.load_image16 is None else frame.load_image16().image
-    return _cut_out(image, render_matte(frame, options))
+    return cut_out(image, render_matte(frame, options))
 
 
 def premultiply(render: Renderer) -> Renderer:
@@ -104,9 +105,9 @@ def premultiply(render: Renderer) -> Renderer:
 
     def render_premultiplied(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
         image = render(frame, options)
-        alpha = image[..., 3:].astype(np.float32) / np.iinfo(image.dtype).max
-        image[..., :3] = np.rint(image[..., :3] * alpha)
-        return image
+        white = np.iinfo(image.dtype).max
+        alpha = cv2.cvtColor(cv2.extractChannel(image, 3), cv2.COLOR_GRAY2RGBA)  # its fourth channel is white
+        return np.asarray(cv2.multiply(image, alpha, scale=1 / white), image.dtype)
 
     return render_premultiplied
 
@@ -127,28 +128,12 @@ def _render_over_background(
     frame: SegmentedFrame, options: RenderOptions, image: Pixels, color_space: ColorSpace
 ) -> Pixels:
     alpha = render_matte(frame, options)
-    cutout = _cut_out(image, alpha)
     background = options.background.render(image, frame.time, alpha)
     if background is None:
-        return cutout
-    return _blend(cutout, background if background.dtype == image.dtype else from_sdr(background, color_space))
-
-
-def _cut_out(image: Pixels, alpha: NDArray[np.uint8]) -> Pixels:
-    """Return the object as RGBA with straight alpha, of the type of the image."""
-    colors = estimate_foreground(image, alpha)
-    scaled_alpha = alpha if image.dtype == np.uint8 else alpha * np.uint16(257)
-    return np.asarray(cv2.merge((*cv2.split(colors), scaled_alpha)), image.dtype)
-
-
-def _blend(cutout: Pixels, background: Pixels) -> Pixels:
-    """Blend RGBA with straight alpha over RGB."""
-    alpha = cutout[..., 3].astype(np.float32) / np.iinfo(cutout.dtype).max
-    colors = cv2.cvtColor(cutout, cv2.COLOR_RGBA2RGB)
-    if cutout.dtype == np.uint8:
-        return np.asarray(cv2.blendLinear(colors, background, alpha, 1 - alpha), cutout.dtype)
-    blended = cv2.blendLinear(colors.astype(np.float32), background.astype(np.float32), alpha, 1 - alpha)
-    return np.asarray(np.rint(blended), cutout.dtype)
+        return cut_out(image, alpha)
+    return place_over(
+        image, alpha, background if background.dtype == image.dtype else from_sdr(background, color_space)
+    )
 
 
 def render_overlay(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:

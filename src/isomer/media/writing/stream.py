@@ -32,7 +32,8 @@ def warn_if_empty(
     """
     highest = 0.0
     for frame in frames:
-        highest = max(highest, float(frame.probability.max()))
+        if highest < threshold:
+            highest = max(highest, float(frame.probability.max()))
         yield frame
         del frame
     if highest < threshold:

@@ -2,24 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import math
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.media.images.tiles import Tiles, find_tiles, max_pool, select_tiles
 from isomer.segment.edges.guided_filter import GuidedFilter, Plane, apply_fit, color_planes
-from isomer.segment.edges.trimap import MIN_REGION, UnknownRegion, find_unknown_region, sample_planes
+from isomer.segment.edges.trimap import MIN_REGION, UnknownRegion, find_unknown_region
 
 _NOISE = 1e-6
 """Variance of colors that is noise: 0.25 squared gray levels."""
 _CERTAIN, _UNCERTAIN = 0.1, 0.3
 """Distance of the probability from 0 or 1 up to which the map stays as it is, and from which alpha replaces it."""
-_OPAQUE, _CLEAR = 0.9, 0.1
-"""Alpha above which a pixel counts as opaque, and below which as transparent."""
+_OPAQUE, _CLEAR = 230, 25
+"""Alpha, of 255, from which a pixel counts as opaque, and up to which as transparent."""
 _OPAQUE_REACH, _CLEAR_REACH = 4.0, 2.5
 """Largest distance of soft edges from opaque and from transparent pixels, in cells of the grid."""
+_TILE = 0.7
+"""Side of a tile, in cells of the grid."""
 _TINY = 1e-12
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 
@@ -62,7 +66,7 @@ class EdgeRefiner:
 
     In the unknown region, alpha is about a linear function of color around every pixel and close to the probability
     map: the closed-form matte (Levin et al., PAMI 2008). This function is estimated on a coarse grid and applied to the
-    pixels of the frame, as in a fast guided filter.
+    pixels of the frame, as in a fast guided filter, in tiles along the outline.
 
     Args:
         image: The frame, uint8 RGB [H, W, 3].
@@ -70,7 +74,7 @@ class EdgeRefiner:
     """
 
     def __init__(self, image: NDArray[np.uint8], probability: Plane) -> None:
-        self._image, self._probability = image, probability
+        self._image, self._probability = np.ascontiguousarray(image), np.ascontiguousarray(probability)
 
     def refined(self) -> Plane:
         """Return the probability map aligned with the image, float32 [H, W]; certain pixels keep their probability.
@@ -81,41 +85,52 @@ class EdgeRefiner:
         unknown = self._find_unknown(_REFINED)
         if unknown is None:
             return result
-        is_uncertain = (result > _CERTAIN) & (result < 1 - _CERTAIN)
-        for pixels, alpha, weight in self._estimate_alpha(unknown, _REFINED, is_uncertain):
-            probability = result.take(pixels)
-            target = np.clip(0.5 * alpha + 0.25, np.minimum(probability, 0.25), np.maximum(probability, 0.75))
+        is_uncertain = np.asarray(cv2.inRange(result, (_CERTAIN,), (1 - _CERTAIN,)), np.uint8)
+        batches = find_tiles(is_uncertain, self._tile_side(unknown))
+        for tiles, alpha, weight in self._estimate_alpha(unknown, _REFINED, batches):
+            probability = tiles.take(self._probability)
+            target = np.minimum(np.maximum(0.5 * alpha + 0.25, probability.clip(0, 0.25)), probability.clip(0.75, 1))
             uncertainty = (np.minimum(probability, 1 - probability) - _CERTAIN) / (_UNCERTAIN - _CERTAIN)
-            result.ravel()[pixels] = probability + weight * np.minimum(uncertainty, 1) * (target - probability)
+            tiles.put(result, probability + weight * uncertainty.clip(0, 1) * (target - probability))
         _remove_specks(result[unknown.window], self._probability[unknown.window], MIN_REGION * result.size)
         return result
 
-    def opacity(self) -> Plane:
-        """Return alpha, float32 [H, W] in [0, 1]; it is 0 or 1 where the probability map is certain."""
-        result = np.ascontiguousarray(self._probability >= 0.5, np.float32)
+    def matte(self) -> NDArray[np.uint8]:
+        """Return alpha, uint8 [H, W]; it is 0 or 255 where the probability map is certain."""
+        mask = (self._probability >= 0.5).view(np.uint8) * np.uint8(255)
         unknown = self._find_unknown(_MATTE)
         if unknown is None:
-            return result
-        window, is_near = unknown.window, np.zeros(result.shape, bool)
-        is_near[window] = cv2.resize(unknown.is_unknown * np.uint8(255), result[window].shape[::-1])
-        for pixels, alpha, weight in self._estimate_alpha(unknown, _MATTE, is_near):
-            result.ravel()[pixels] += weight * (np.clip(alpha, 0, 1) - result.take(pixels))
-        _keep_soft_edges(result[window], len(result[window]) / len(unknown.is_unknown))
-        return result
+            return mask
+        side, result = self._tile_side(unknown), mask.copy()
+        for tiles, alpha, weight in self._estimate_alpha(unknown, _MATTE, _cover(unknown, side, mask.shape)):
+            binary = tiles.take(mask).astype(np.float32)
+            tiles.put(result, binary + weight * (255 * alpha.clip(0, 1) - binary) + 0.5)
+        return _keep_soft_edges(result, side, unknown.cell_size)
 
     def _find_unknown(self, settings: _Settings) -> UnknownRegion | None:
         margin = 2 * settings.radius
         return find_unknown_region(self._image, self._probability, settings.diagonal, margin, settings.is_averaged)
 
+    def _tile_side(self, unknown: UnknownRegion) -> int:
+        """Return a side that is small enough to follow the grid, because tiles interpolate between their corners."""
+        return min(math.ceil(_TILE * unknown.cell_size), *self._probability.shape)
+
     def _estimate_alpha(
-        self, unknown: UnknownRegion, settings: _Settings, is_requested: NDArray[np.bool_]
-    ) -> Iterator[tuple[NDArray[np.intp], Plane, Plane]]:
-        """Yield batches of pixels, as indices in the flattened frame, their alpha and the unknown region's weight."""
-        planes = [*_fit_alpha(unknown, settings), unknown.is_unknown.astype(np.float32)]
-        batches = sample_planes(planes, unknown.window, np.flatnonzero(is_requested), is_requested.shape[1])
-        for pixels, (*fit, weight) in batches:
-            colors = color_planes(self._image.reshape(1, -1, 3).take(pixels, 1))
-            yield pixels, apply_fit(fit, [plane[0] for plane in colors]), weight
+        self, unknown: UnknownRegion, settings: _Settings, batches: Iterable[Tiles]
+    ) -> Iterator[tuple[Tiles, Plane, Plane]]:
+        """Yield each batch of tiles with the alpha of its pixels and the weight of the unknown region there."""
+        fit = np.dstack(_fit_alpha(unknown, settings))
+        is_unknown = unknown.is_unknown.astype(np.float32)
+        for tiles in batches:
+            alpha = apply_fit(list(tiles.sample(fit, unknown.window)), color_planes(tiles.take(self._image)))
+            yield tiles, alpha, tiles.sample(is_unknown, unknown.window)[0]
+
+
+def _cover(unknown: UnknownRegion, side: int, shape: tuple[int, ...]) -> Iterator[Tiles]:
+    """Yield batches of the tiles that touch the unknown region of a frame of this shape."""
+    is_near = np.zeros(shape, np.uint8)
+    is_near[unknown.window] = cv2.resize(unknown.is_unknown * np.uint8(255), is_near[unknown.window].shape[::-1])
+    return find_tiles(is_near, side)
 
 
 def _fit_alpha(unknown: UnknownRegion, settings: _Settings) -> list[Plane]:
@@ -151,20 +166,29 @@ def _remove_specks(refined: Plane, probability: Plane, max_area: float) -> None:
             refined[window][region] = old[region]
 
 
-def _keep_soft_edges(alpha: Plane, cell_size: float) -> None:
-    """Make all pixels opaque or transparent except those between an opaque area and a transparent pixel.
+def _keep_soft_edges(alpha: NDArray[np.uint8], side: int, cell_size: int) -> NDArray[np.uint8]:
+    """Return alpha with all pixels opaque or transparent except those between an opaque area and a transparent pixel.
 
-    Where the map is uncertain, for instance before a crowd, whole limbs and bystanders would be see-through.
+    Where the map is uncertain, for instance before a crowd, whole limbs and bystanders would be see-through. Distances
+    are measured between tiles of this side.
     """
-    side = max(1, round(cell_size))
-    is_opaque = (alpha > _OPAQUE).view(np.uint8)
-    is_area = cv2.morphologyEx(is_opaque, cv2.MORPH_OPEN, np.ones((side, side), np.uint8))  # a speck is no object
-    near_opaque, near_clear = (
-        cv2.distanceTransform(1 - pixels, cv2.DIST_L2, 3) <= reach * cell_size
-        for pixels, reach in ((is_area, _OPAQUE_REACH), ((alpha < _CLEAR).view(np.uint8), _CLEAR_REACH))
+    lowest, highest = ~max_pool(~alpha, side), max_pool(alpha, side)
+    is_opaque, is_clear = lowest >= _OPAQUE, lowest <= _CLEAR  # a speck fills no tile, and is no object
+    excess = np.dstack(
+        [
+            cv2.distanceTransform((~is_near).view(np.uint8), cv2.DIST_L2, 3).clip(0, 1e3) - reach * cell_size / side
+            for is_near, reach in ((is_opaque, _OPAQUE_REACH), (is_clear, _CLEAR_REACH))
+        ]
     )
-    is_inside = near_opaque & ~near_clear
-    np.copyto(alpha, is_inside | (alpha >= 0.5), where=~(near_opaque & near_clear))
+    is_far = cv2.dilate(np.maximum(excess[..., 0], excess[..., 1]), _NEIGHBORS) > 0
+    window = slice(0, side * lowest.shape[0]), slice(0, side * lowest.shape[1])
+    result = alpha.copy()
+    for tiles in select_tiles(is_far & (lowest < 255) & (highest > 0), side, alpha.shape):
+        near_opaque, near_clear = tiles.sample(excess, window) <= 0
+        values = tiles.take(alpha)
+        is_object = (near_opaque & ~near_clear) | (values > 127)
+        tiles.put(result, np.where(near_opaque & near_clear, values, is_object * np.uint8(255)))
+    return result
 
 
 def _solve(guide: GuidedFilter, target: Plane, weight: Plane, steps: int) -> Plane:

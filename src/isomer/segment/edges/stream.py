@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import lru_cache
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import Flow
-from isomer.flow.warp import place_map, warp_backward
+from isomer.flow.warp import MAX_REMAP_SIDE, place_map, warp_backward
 from isomer.masks import Window
 from isomer.media import SegmentedFrame
-from isomer.segment.edges.guided_filter import Plane
+from isomer.media.images.tiles import max_pool, select_tiles
 from isomer.segment.edges.refinement import EdgeRefiner
 
 _MAX_WEIGHT = 0.8
 """Weight of the previous frame's alpha where both frames are equal; the weight of the frame's own alpha is 1."""
 _DIFFERENCE = 12.0
 """Gray levels, averaged over 3 x 3 pixels, at which the weight is exp(-1) times the largest."""
-_WEIGHTS = (_MAX_WEIGHT * np.exp(-np.square(np.arange(256) / _DIFFERENCE))).astype(np.float32)
-_ROWS = 128
-"""Rows that are processed at once, to save memory with large frames."""
+_TILE = 8
+"""Side of the tiles in which alpha is smoothed, in pixels."""
 
 
 def refine_edges(
@@ -44,11 +44,13 @@ def refine_edges(
     def refine(item: tuple[SegmentedFrame, Flow | None]) -> tuple[SegmentedFrame, Flow | None]:
         frame, flow = item
         size = frame.probability.shape
-        refiner = EdgeRefiner(np.ascontiguousarray(frame.image[window]), frame.probability[window])
+        refiner = EdgeRefiner(frame.image[window], frame.probability[window])
         alpha = None
         if smoother:
-            alpha = smoother(frame.image, place_map(refiner.opacity(), window, size), flow)
-            alpha = place_map(alpha[window], window, size)  # smoothing moves some of it out of the window
+            matte = np.zeros(size, np.uint8)
+            matte[window] = refiner.matte()
+            smoothed = smoother(frame.image, matte, flow)[window]  # smoothing moves some of it out of the window
+            alpha = place_map(np.divide(smoothed, 255, dtype=np.float32), window, size)
         return replace(frame, probability=place_map(refiner.refined(), window, size), alpha=alpha), flow
 
     return map(refine, frames)
@@ -61,29 +63,48 @@ class MatteSmoother:
     """
 
     def __init__(self) -> None:
-        self._previous: tuple[NDArray[np.uint8], Plane] | None = None
+        self._previous: tuple[NDArray[np.uint8], NDArray[np.uint8]] | None = None
 
-    def __call__(self, image: NDArray[np.uint8], alpha: Plane, flow: Flow | None) -> Plane:
-        """Return the smoothed alpha of the next frame, float32 [H, W] in [0, 1].
+    def __call__(self, image: NDArray[np.uint8], alpha: NDArray[np.uint8], flow: Flow | None) -> NDArray[np.uint8]:
+        """Return the smoothed alpha of the next frame, uint8 [H, W].
 
         Args:
             image: The frame, uint8 RGB [H, W, 3].
-            alpha: Its alpha, float32 [H, W] in [0, 1].
+            alpha: Its alpha, uint8 [H, W].
             flow: Flow to the frame before, float32 [h, w, 2] in pixels of its own grid; None at the start of a shot.
         """
         gray = np.asarray(cv2.cvtColor(image, cv2.COLOR_RGB2GRAY), np.uint8)
         previous, self._previous = self._previous, (gray, alpha)
-        if previous is None or flow is None:
+        if previous is None or flow is None or max(alpha.shape) > MAX_REMAP_SIDE:
             return alpha
-        previous_gray, previous_alpha = previous
         height, width = alpha.shape
-        scale = np.array((width / flow.shape[1], height / flow.shape[0]), np.float32)
-        resized = np.asarray(cv2.resize(flow, (width, height)), np.float32)
-        result = np.empty_like(alpha)
-        for top in range(0, height, _ROWS):
-            rows = slice(top, top + _ROWS)
-            flow_rows = resized[rows] * scale + np.array((0, top), np.float32)
-            difference = cv2.blur(cv2.absdiff(gray[rows], warp_backward(previous_gray, flow_rows)), (3, 3))
-            weight = cv2.LUT(difference, _WEIGHTS)
-            result[rows] = (alpha[rows] + weight * warp_backward(previous_alpha, flow_rows)) / (1 + weight)
+        side, whole = min(_TILE, height, width), (slice(0, height), slice(0, width))
+        flow = np.asarray(cv2.transform(flow, np.diag((width / flow.shape[1], height / flow.shape[0]))), np.float32)
+        result = alpha.copy()
+        for tiles in select_tiles(_find_changes(alpha, previous[1], flow, side), side, alpha.shape):
+            x, y = tiles.sample(flow, whole) + tiles.positions()
+            previous_gray, previous_alpha = (
+                cv2.remap(plane, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE) for plane in previous
+            )
+            difference = cv2.absdiff(tiles.take(gray), previous_gray).astype(np.float32) @ _local_means(side)
+            weight = _MAX_WEIGHT * np.exp(-np.square(difference.clip(0, 5 * _DIFFERENCE) / _DIFFERENCE))
+            tiles.put(result, (tiles.take(alpha) + weight * previous_alpha) / (1 + weight) + 0.5)
         return result
+
+
+def _find_changes(alpha: NDArray[np.uint8], previous: NDArray[np.uint8], flow: Flow, side: int) -> NDArray[np.bool_]:
+    """Return whether alpha may differ from that of the frame before in each tile; the flow is in pixels of alpha."""
+    differs = []
+    for now, before in ((alpha, previous), (~alpha, ~previous)):
+        highest = max_pool(now, side)
+        tile_flow = np.asarray(cv2.resize(flow, highest.shape[::-1]) / side, np.float32)
+        differs.append((highest > 0) | (warp_backward(max_pool(before, side), tile_flow) > 0))
+    return differs[0] & differs[1]  # neither all transparent nor all opaque
+
+
+@lru_cache
+def _local_means(side: int) -> NDArray[np.float32]:
+    """Return the matrix that averages each pixel of a tile with its neighbors in the tile, [side * side] * 2."""
+    is_neighbor = np.abs(np.subtract.outer(np.arange(side), np.arange(side))) <= 1
+    means = is_neighbor / is_neighbor.sum(0)
+    return np.kron(means, means).astype(np.float32)

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.warp import MAX_REMAP_SIDE
 from isomer.masks import Window
 from isomer.media.images.resize import downscale
+from isomer.media.images.tiles import bounding_window
 from isomer.segment.edges.guided_filter import Plane
 
 _CERTAIN = 0.8
@@ -30,12 +30,14 @@ class UnknownRegion(NamedTuple):
         probability: Probability map without small regions and holes, float32 [h, w].
         is_unknown: Whether a cell is unknown, bool [h, w].
         window: Rows and columns of the frame that the grid covers.
+        cell_size: Side of a cell in pixels, rounded.
     """
 
     image: NDArray[np.uint8]
     probability: Plane
     is_unknown: NDArray[np.bool_]
     window: Window
+    cell_size: int
 
 
 def find_unknown_region(
@@ -48,28 +50,27 @@ def find_unknown_region(
         probability: Its probability map, float32 [H, W].
         diagonal: Diagonal of the coarse grid in cells.
         margin: Cells around the unknown region to include.
-        is_averaged: Whether a cell has the mean of its pixels, or the value at its center.
+        is_averaged: Whether a cell has the mean color of its pixels, or that at its center.
     """
     shrink: Callable[..., object] = downscale if is_averaged else cv2.resize
     height, width = probability.shape
     cell_size = max(1, round(float(np.hypot(height, width)) / diagonal))
     rows, columns = -(-height // cell_size), -(-width // cell_size)
-    coarse = np.asarray(shrink(probability, (columns, rows)), np.float32)
+    coarse = np.asarray(cv2.resize(probability, (columns, rows)), np.float32)  # it is smooth, and needs no means
     is_object, is_background = ((side >= _CERTAIN).view(np.uint8) for side in (coarse, 1 - coarse))
     disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * round(_REACH * diagonal) + 1,) * 2)
     is_certain = cv2.max(cv2.erode(is_object, disc), cv2.erode(is_background, disc))
     is_unknown = np.asarray(1 - is_certain, np.uint8)
-    left, top, box_width, box_height = cv2.boundingRect(is_unknown)
-    if not box_width:
+    cells = bounding_window(is_unknown, margin)
+    if cells is None:
         return None
-    y = slice(max(0, top - margin), min(rows, top + box_height + margin))
-    x = slice(max(0, left - margin), min(columns, left + box_width + margin))
+    y, x = cells
     window = (
         slice(round(y.start * height / rows), round(y.stop * height / rows)),
         slice(round(x.start * width / columns), round(x.stop * width / columns)),
     )
     small = np.asarray(shrink(image[window], (x.stop - x.start, y.stop - y.start)), np.uint8)
-    return UnknownRegion(small, _remove_small_regions(coarse)[y, x], is_unknown[y, x] > 0, window)
+    return UnknownRegion(small, _remove_small_regions(coarse)[y, x], is_unknown[y, x] > 0, window, cell_size)
 
 
 def _remove_small_regions(probability: Plane) -> Plane:
@@ -83,29 +84,3 @@ def _remove_small_regions(probability: Plane) -> Plane:
         if is_small.any():
             result[is_small.take(regions)] = replacement
     return result
-
-
-def sample_planes(
-    planes: Sequence[Plane], window: Window, pixels: NDArray[np.intp], width: int
-) -> Iterator[tuple[NDArray[np.intp], list[Plane]]]:
-    """Interpolate planes of the coarse grid at some pixels of the frame, in batches to save memory.
-
-    Args:
-        planes: Planes of the grid, float32 [h, w] each; their borders continue outside.
-        window: Rows and columns of the frame that the grid covers.
-        pixels: Indices in the flattened frame.
-        width: Width of the frame.
-
-    Yields:
-        Some of the pixels, [n], and the values of each plane there, float32 [n].
-    """
-    groups = [cv2.merge(planes[first : first + 4]) for first in range(0, len(planes), 4)]  # four take the time of one
-    for start in range(0, len(pixels), MAX_REMAP_SIDE):
-        batch = pixels[start : start + MAX_REMAP_SIDE]
-        rows = batch // width
-        y, x = (
-            (position.astype(np.float32)[None] + (0.5 - side.start)) * (cells / (side.stop - side.start)) - 0.5
-            for position, side, cells in zip((rows, batch - rows * width), window, planes[0].shape, strict=True)
-        )
-        sampled = (cv2.remap(group, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE) for group in groups)
-        yield batch, [np.asarray(plane[0], np.float32) for group in sampled for plane in cv2.split(group)]

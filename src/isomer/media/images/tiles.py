@@ -1,0 +1,127 @@
+"""Work on the few pixels along an outline. This is own code for speed.
+
+A pass over all pixels of an HD frame takes milliseconds, and so does picking single pixels. Small square tiles are
+picked row by row, and what is computed from them stays in the processor's cache.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Any, TypeVar
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.masks import Window
+
+_Value = TypeVar("_Value", bound=np.generic)
+
+_BATCH = 30_000  # pixels of the tiles that are processed at once; OpenCV's `remap` takes no more rows than 32,766
+
+
+class Tiles:
+    """Square tiles of a frame. Their pixels are arrays [n, side * side, ...], with one row per tile.
+
+    Tiles at the bottom and at the right are moved into the frame, where they overlap others: so compute them from one
+    array and write them to another.
+
+    Args:
+        tops: First row of each tile, [n].
+        lefts: First column of each tile, [n].
+        side: Side of the tiles in pixels.
+        width: Width of the frame in pixels.
+    """
+
+    def __init__(self, tops: NDArray[np.intp], lefts: NDArray[np.intp], side: int, width: int) -> None:
+        self.side = side
+        self._tops, self._lefts = tops[:, None], lefts[:, None]
+        self._starts = (self._tops + np.arange(side)) * width + self._lefts
+
+    def take(self, image: NDArray[_Value]) -> NDArray[_Value]:
+        """Return the pixels of the tiles in a contiguous image or map [H, W, ...]."""
+        return self._runs(image)[self._starts].view(image.dtype).reshape(-1, self.side**2, *image.shape[2:])
+
+    def put(self, image: NDArray[Any], values: NDArray[Any]) -> None:
+        """Set the pixels of the tiles in a contiguous image or map [H, W, ...]."""
+        runs = self._runs(image)
+        runs[self._starts] = np.ascontiguousarray(values, image.dtype).reshape(len(values), -1).view(runs.dtype)
+
+    def sample(self, grid: NDArray[np.float32], window: Window) -> NDArray[np.float32]:
+        """Return a coarse grid at the pixels, float32 [c, n, side * side], interpolated between the tiles' corners.
+
+        Args:
+            grid: Values of the cells, float32 [h, w] or [h, w, c] with c up to 4; its borders continue outside.
+            window: Rows and columns of the frame that the grid covers.
+        """
+        corners = self._tops + self.side * np.array([0, 0, 1, 1]), self._lefts + self.side * np.array([0, 1, 0, 1])
+        y, x = (
+            ((position - axis.start) * (cells / (axis.stop - axis.start)) - 0.5).astype(np.float32)
+            for position, axis, cells in zip(corners, window, grid.shape, strict=False)
+        )
+        values = cv2.remap(grid, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE).reshape(len(x), 4, -1)
+        return np.ascontiguousarray(values.transpose(2, 0, 1), np.float32) @ _corner_weights(self.side)
+
+    def positions(self) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
+        """Return the column and the row of each pixel."""
+        rows, columns = np.indices((self.side, self.side), np.float32).reshape(2, -1)
+        return self._lefts.astype(np.float32) + columns, self._tops.astype(np.float32) + rows
+
+    def _runs(self, image: NDArray[Any]) -> NDArray[np.void]:
+        """Return a view with one item per pixel of the image: the bytes of `side` pixels from there on."""
+        count = image.shape[0] * image.shape[1]
+        size = image.nbytes // count
+        return np.ndarray(count - self.side + 1, f"V{self.side * size}", image.data, strides=(size,))
+
+
+def find_tiles(mask: NDArray[np.uint8], side: int) -> Iterator[Tiles]:
+    """Yield batches of the tiles that have a nonzero pixel of a mask [H, W]."""
+    side = min(side, *mask.shape)
+    return select_tiles(max_pool(mask, side), side, mask.shape)
+
+
+def select_tiles(is_selected: NDArray[Any], side: int, shape: tuple[int, ...]) -> Iterator[Tiles]:
+    """Yield batches of tiles.
+
+    Args:
+        is_selected: Nonzero for the tiles to yield, of the shape that `max_pool` returns.
+        side: Side of the tiles in pixels, at most that of the frame.
+        shape: Height and width of the frame.
+    """
+    height, width = shape
+    rows, columns = np.divmod(np.flatnonzero(is_selected > 0), is_selected.shape[1])
+    tops, lefts = np.minimum(rows * side, height - side), np.minimum(columns * side, width - side)
+    count = max(1, _BATCH // side**2)
+    for start in range(0, len(tops), count):
+        yield Tiles(tops[start : start + count], lefts[start : start + count], side, width)
+
+
+def max_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
+    """Return the largest value in each tile of a map [H, W], as [ceil(H / side), ceil(W / side)]."""
+    for _ in range(2):
+        pooled = values[::side].copy()
+        for offset in range(1, side):
+            rows = values[offset::side]
+            np.maximum(pooled[: len(rows)], rows, out=pooled[: len(rows)])
+        values = np.asarray(cv2.transpose(pooled), values.dtype)
+    return values
+
+
+def bounding_window(mask: NDArray[np.uint8], margin: int) -> Window | None:
+    """Return the rows and columns around the nonzero pixels of a mask, with a margin; None if it has none."""
+    left, top, width, height = cv2.boundingRect(mask)
+    if not width:
+        return None
+    return (
+        slice(max(top - margin, 0), min(top + height + margin, mask.shape[0])),
+        slice(max(left - margin, 0), min(left + width + margin, mask.shape[1])),
+    )
+
+
+@lru_cache
+def _corner_weights(side: int) -> NDArray[np.float32]:
+    """Return the bilinear weights of a tile's four corners at its pixels, [4, side * side]."""
+    ramp = (np.arange(side, dtype=np.float32) + 0.5) / side
+    weights = np.stack([1 - ramp, ramp])
+    return np.asarray(np.kron(weights, weights), np.float32)
