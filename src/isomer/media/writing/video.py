@@ -183,7 +183,7 @@ class VideoWriter(FrameWriter):
     def _convert(self, image: Pixels) -> VideoFrame:
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the pixel format of the encoder."""
         if self._encoding.pixel_format == "yuv420p" and image.dtype == np.uint8 and image.shape[2:] != (4,):
-            return VideoFrame.from_ndarray(to_yuv420(image), "yuv420p")
+            return VideoFrame.from_numpy_buffer(to_yuv420(image), "yuv420p")
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
         rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020
