@@ -5,7 +5,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache, cached_property
+from functools import cached_property
 from itertools import islice
 from numbers import Integral
 
@@ -19,12 +19,13 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, to_probability
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
-from isomer.networks.sam2 import Sam2
+from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import FrameTime, LazyMaps
 from isomer.objects.video_objects import VideoObjects, tracking_size
 from isomer.results import Results
+from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
 from isomer.tracking.geometry import depth_in, distance_to
 from isomer.tracking.layers import Layers
@@ -36,8 +37,6 @@ _MAX_ID = 255
 _DETAIL_REACH = 0.012  # distance by which detail may move the outline in a key frame, as a fraction of the longer side
 _MINOR = 0.1  # fraction of the largest object's pixels below which redrawing all objects leaves one as it is
 
-_load_sam2 = cache(Sam2)
-
 
 class Session:
     """Select and correct the objects of a video with clicks; a context manager. One thread uses it at a time.
@@ -48,6 +47,7 @@ class Session:
         results: Results of these frames, which the session changes; None to begin without objects.
         detail: Side in pixels of the close-ups in which outlines are refined; 0 for none.
         key_interval: SAM 2 runs on at least every N-th frame; optical flow fills in the rest.
+        runtime: Backend, device and precision of the networks.
 
     Raises:
         InputError: The frames are invalid.
@@ -60,12 +60,14 @@ class Session:
         *,
         detail: int = 256,
         key_interval: int = KEY_INTERVAL,
+        runtime: Runtime = Runtime(),
     ) -> None:
         if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
             raise ArgumentError(
                 "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.media.open_frames(path)"
             )
         self._frames, self._detail, self._key_interval = frames, detail, key_interval
+        self._runtime = runtime
         self._owns_results = results is None
         self.results = _create_results(frames) if results is None else results
         self._positions = {frame.index: position for position, frame in enumerate(self.results.frame_times)}
@@ -313,7 +315,7 @@ class Session:
 
     @cached_property
     def _refiner(self) -> DetailRefiner:
-        return DetailRefiner(self._detail, "int8")
+        return DetailRefiner(self._detail, self._runtime)
 
     @cached_property
     def _frame_shape(self) -> tuple[int, ...]:
@@ -328,7 +330,7 @@ class Session:
     def _open_tracker(self, position: int) -> Tracker:
         if self._tracker is None or position not in self._tracker.shot.positions:
             shot = Shot(self._read_images, self.results.shot_at(position), self._key_interval)
-            self._tracker = Tracker(_load_sam2(), shot)
+            self._tracker = Tracker(load_sam2(self._runtime), shot)
         return self._tracker
 
     def _read_layers(self, tracker: Tracker, position: int) -> Layers:
