@@ -16,10 +16,10 @@ from pathlib import Path
 import numpy as np
 from corrections import User, click_on_error, paint_true_mask, score_masks
 
+from isomer._legacy.corrections.apply import apply_corrections
 from isomer.datasets.layouts import find_sequences
 from isomer.datasets.sequences import VideoSequence
 from isomer.media import open_frames
-from isomer.objects.corrections import apply_corrections
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import VideoObjects
 

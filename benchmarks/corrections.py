@@ -26,12 +26,11 @@ from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
-from isomer.results.project import add_corrections, read_project, write_project
-from isomer.results.project_reader import ProjectReader
+from isomer.pipeline import add_corrections, find_objects, open_project
+from isomer.results.project import read_project
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.key_frames import Prediction
 from isomer.segment.segmenter import upsample_predictions
-from isomer.segment.tracking import find_objects
 from isomer.spool import probability_from_uint8
 
 User = Callable[[Sequence[int], Sequence[Mask], Sequence[Mask]], Correction | None]
@@ -89,18 +88,16 @@ def _regions(error: Mask) -> Iterator[tuple[int, Mask]]:
         yield int(statistics[label, cv2.CC_STAT_AREA]), labels == label
 
 
-def read_masks(project: Path, positions: Sequence[int]) -> tuple[list[Mask], float]:
-    """Return the masks of some frames, as `isomer segment` writes them, and the time of the correction in seconds."""
-    with ProjectReader(project, VideoOptions()) as reader:
-        start = time.perf_counter()
-        maps = reader.maps()
-        seconds = time.perf_counter() - start
+def read_masks(project: Path, positions: Sequence[int]) -> list[Mask]:
+    """Return the masks of some frames, as `isomer segment` writes them."""
+    with open_project(project) as opened:
+        maps = opened.results.main_maps
         predictions = (
             Prediction(frame, probability_from_uint8(maps[position]), None)
-            for position, frame in enumerate(reader.frames())
+            for position, frame in enumerate(opened.frames)
             if position in positions
         )
-        return [result.mask(0.5) for result, _ in refine_edges(upsample_predictions(predictions), "refined")], seconds
+        return [result.mask(0.5) for result, _ in refine_edges(upsample_predictions(predictions), "refined")]
 
 
 def score_masks(masks: Sequence[Mask], truth: Sequence[Mask]) -> float:
@@ -121,18 +118,20 @@ def correct_sequence(
     redraw: bool = False,
 ) -> list[Score]:
     """Return the scores of a sequence after 0 to `clicks` corrections, and with `redraw` after redrawing it."""
-    write_project(project, replace(read_project(project), corrections=()))
+    project.write_text(read_project(project).with_corrections(()).to_json())
     positions = range(1, len(annotations) - 1, every)  # the official protocol leaves out the first and the last frame
     truth = [read_gray(annotations[position]) > 0 for position in positions]
-    scores = []
+    scores, seconds = [], 0.0
     for count in range(clicks + 1 + redraw):
-        masks, seconds = read_masks(project, positions)
+        masks = read_masks(project, positions)
         scores.append(Score(score_masks(masks, truth), seconds))
         correction = user(positions, masks, truth)
+        start = time.perf_counter()
         if correction is not None and count < clicks:
             add_corrections(project, [correction])
         elif redraw and count == clicks:
             add_corrections(project, [Correction(0, redraw=True)])
+        seconds = time.perf_counter() - start
     return scores
 
 

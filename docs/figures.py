@@ -35,8 +35,8 @@ from isomer.media.writing.overlay import draw_overlay
 from isomer.model.fusion import SGST, ContextSharing
 from isomer.model.network import Isomer
 from isomer.options import EDGES, QualityPreset, VideoOptions
+from isomer.pipeline import find_objects
 from isomer.runtime.uint8_network import Uint8Network
-from isomer.segment.tracking import find_objects
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.motion import Motion
 from isomer.synthetic.scene import Scene

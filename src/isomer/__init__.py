@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from isomer.media import SegmentedFrame
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
-    from isomer.segment import Segmenter, segment_video
+    from isomer.pipeline import segment_video
+    from isomer.segment import Segmenter
     from isomer.tracking.session import Session
 
 __version__ = "0.2.0"
@@ -47,7 +48,7 @@ _MODULES = {
     "evaluate_zvos": "isomer.evaluate",
     "list_models": "isomer.model.zoo",
     "load_checkpoint": "isomer.model.checkpoint",
-    "segment_video": "isomer.segment",
+    "segment_video": "isomer.pipeline",
 }
 
 

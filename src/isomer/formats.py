@@ -42,7 +42,8 @@ def made_later(path: Path) -> InputError:
     return InputError(f"{path}: made by a later Isomer; update Isomer")
 
 
-PROJECT = StoredFormat("project file", 1, key="isomer_project")
+PROJECT_FILE = StoredFormat("project file", 1, key="isomer_project")
+PROJECT = StoredFormat("project's results", 2)
 CHECKPOINT = StoredFormat("checkpoint", 1)
 TRAINING_STATE = StoredFormat("training state", 3)
 BATCH_MANIFEST = StoredFormat("batch manifest", 1)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from typing import Literal, get_args
+from typing import Any, Literal, get_args
 
 SelectionRule = Literal["largest", "longest", "center", "all"]
 
@@ -23,9 +23,25 @@ class FrameReference:
 class FramePoint:
     """A point in a frame."""
 
-    x: float  # distance from the left, as a fraction of the frame's width
-    y: float  # distance from the top, as a fraction of the frame's height
+    x: float  # distance from the left, as a fraction of the frame's width or in pixels
+    y: float  # distance from the top, as a fraction of the frame's height or in pixels
     time: FrameReference
+
+    @property
+    def is_in_pixels(self) -> bool:
+        """Whether x and y count pixels."""
+        return max(self.x, self.y) > 1
+
+    def in_fractions(self, size: tuple[int, int] | None) -> FramePoint:
+        """Return the point as fractions of a frame of (width, height); ValueError if it is outside."""
+        if not self.is_in_pixels:
+            return self
+        if size is None:
+            raise ValueError("x and y of a point must be 0 to 1, fractions of the frame")
+        width, height = size
+        if self.x >= width or self.y >= height:
+            raise ValueError(f"outside the frame, which has {width}x{height} pixels")
+        return FramePoint((self.x + 0.5) / width, (self.y + 0.5) / height, self.time)
 
 
 ObjectSelector = int | FramePoint | SelectionRule
@@ -62,9 +78,26 @@ def parse_point(text: str) -> FramePoint:
         x, y = map(float, coordinates.split(","))
     except ValueError:
         raise ValueError("must be a point with a time such as 0.42,0.55@3.2s, or @80 for frame 80") from None
-    if not (0 <= x <= 1 and 0 <= y <= 1):
-        raise ValueError("x and y of a point must be 0 to 1, fractions of the frame")
+    if not (0 <= x <= 1 and 0 <= y <= 1) and not all(part.strip().isdecimal() for part in coordinates.split(",")):
+        raise ValueError("x and y of a point must be 0 to 1, fractions of the frame, or whole pixels")
     return FramePoint(x, y, parse_time(time))
+
+
+def format_point(value: Any) -> Any:
+    """Return a point (x, y, time) as text, and anything else as it is; a time that is a float is in seconds."""
+    if not (isinstance(value, (tuple, list)) and len(value) == 3):
+        return value
+    x, y, time = value
+    return f"{x},{y}@{time}{'s' * isinstance(time, float)}"
+
+
+def to_fractions(selector: str | int, size: tuple[int, int]) -> str | int:
+    """Return a selector as it is or, if it is a point in pixels, as fractions of a frame of (width, height)."""
+    point = parse_selector(str(selector))
+    if not (isinstance(point, FramePoint) and point.is_in_pixels):
+        return selector
+    point = point.in_fractions(size)
+    return f"{point.x},{point.y}@{str(selector).rpartition('@')[2]}"
 
 
 def parse_time(text: str) -> FrameReference:

@@ -28,7 +28,7 @@ from isomer.files import lock_folder
 from isomer.flow import DISFlow
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.detection import VIDEO_SUFFIXES
-from isomer.segment import segment_video
+from isomer.pipeline import segment_video
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 

@@ -20,7 +20,7 @@ from isomer.batch.worker import BatchWorker, NeedsSharding, ShardResult, Task, V
 from isomer.errors import ArgumentError
 from isomer.flow import ANCHOR_INTERVAL, select_key_frames
 from isomer.media import OUTPUT_FORMATS, Frame
-from isomer.segment import segment_video
+from isomer.pipeline import segment_video
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from collections.abc import Callable
 from dataclasses import replace
@@ -13,13 +14,13 @@ import numpy as np
 import pytest
 
 from isomer import formats
+from isomer._legacy.jobs import JobResults
 from isomer.batch.manifest import Manifest, read_settings
 from isomer.batch.options import BatchOptions
 from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.formats import BATCH_MANIFEST
 from isomer.output_settings import resume_options
-from isomer.results.job import JobResults
 from isomer.results.project import read_project
 from isomer.segment.dataset import read_settings as read_predictions
 from isomer.serve import tasks
@@ -100,6 +101,7 @@ def in_flow(folder: Path) -> Path:
 
 LATER: dict[str, tuple[Callable[[Path], Path], Callable[[Path], object]]] = {
     "project": (in_json("project/a.isomer.json", lambda c: c.update(isomer_project=2)), read_project),
+    "project's results": (in_json("project/a.isomer.json", lambda c: c.update(format=3)), read_project),
     "project's key": (in_json("project/a.isomer.json", lambda c: c.update(notes="x")), read_project),
     "object's key": (in_json("project/a.isomer.json", lambda c: c["objects"][0].update(name="car")), read_project),
     "manifest": (in_json("batch/manifest.json", lambda c: c.update(format=2)), read_settings),
@@ -133,7 +135,10 @@ def test_what_a_later_version_stored_is_refused_and_stays(case: str, tmp_path: P
     before = path.read_bytes()
     with pytest.raises(InputError) as caught:
         read(path)
-    assert str(caught.value) == f"{path}: made by a later Isomer; update Isomer"
+    names_key = 'unknown key "(notes|name)".*; correct it or, if the file was ' if case.endswith("t's key") else ""
+    assert re.fullmatch(
+        f"{re.escape(str(path))}: {names_key}made by a later Isomer[;,] update Isomer", str(caught.value)
+    )
     assert path.read_bytes() == before
 
 

@@ -25,8 +25,8 @@ from isomer.media import OUTPUT_FORMATS
 from isomer.media.images.files import read_gray
 from isomer.metrics import RegionSimilarity
 from isomer.options import BACKENDS
+from isomer.pipeline import segment_video
 from isomer.runtime import machine
-from isomer.segment import segment_video
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
 

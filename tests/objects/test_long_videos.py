@@ -6,8 +6,9 @@ from itertools import product
 import numpy as np
 import pytest
 
+from isomer._legacy.corrections.apply import apply_corrections
 from isomer.media import Frame
-from isomer.objects.corrections import Correction, apply_corrections
+from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker

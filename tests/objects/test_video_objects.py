@@ -20,7 +20,7 @@ from isomer.objects.tracked_object import objects_in, update_object
 from isomer.objects.tracklets import merge_greedily
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker, track_objects
-from isomer.segment import segment_video
+from isomer.pipeline import segment_video
 
 
 def assigned_ids(boxes: Sequence[MovingBox], count: int, posts: Sequence[int] = ()) -> dict[int, set[int]]:

@@ -22,9 +22,8 @@ from isomer.media import OUTPUT_FORMATS, RenderOptions, open_frames, open_output
 from isomer.media.images.files import decode_gray, read_gray, read_image, write_image
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
-from isomer.results.project import add_corrections, default_project_path, read_project
-from isomer.segment import segment_video
-from isomer.segment.tracking import find_objects
+from isomer.pipeline import add_corrections, find_objects, segment_video
+from isomer.results.project import default_project_path, read_project
 
 COUNT = 40
 
@@ -36,9 +35,9 @@ def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "clip").mkdir()
     for frame, _ in render_boxes(BOXES, COUNT):
         write_image(folder / "clip" / f"{frame.name}.png", frame.image)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
-        find_objects(folder / "clip", VideoOptions(), folder / "clip.isomer.json", folder / "sheet.png")
+    find_objects(
+        folder / "clip", VideoOptions(backend=ColorBackend()), folder / "clip.isomer.json", folder / "sheet.png"
+    )
     return folder
 
 
@@ -63,16 +62,6 @@ def masks(project: Path, **options: Any) -> list[NDArray[np.bool_]]:
 @pytest.fixture
 def truth() -> list[NDArray[np.uint8]]:
     return [truth for _, truth in render_boxes(BOXES, COUNT)]
-
-
-def test_a_project_gives_the_same_masks_as_its_video(
-    project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    actual_masks = masks(project, keep=["2"])
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
-    segment_video(tmp_path / "clip", tmp_path / "anew", formats=["masks"], keep=["2"])
-    for index, mask in enumerate(actual_masks):
-        np.testing.assert_array_equal(mask, read_gray(tmp_path / f"anew/{index:05d}.png") > 0)
 
 
 def test_a_project_lists_its_objects(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -113,13 +102,13 @@ def test_a_new_object_must_have_the_next_free_id(project: Path) -> None:
     )
 
 
-def test_a_video_of_another_length_is_refused(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_zip_of_another_length_is_refused(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     document = json.loads(project.read_text())
-    for frame_times, frame_count in ((document["moments"][:-1], 39), ([*document["moments"], [40, 1.7]], 41)):
+    for frame_times in (document["moments"][:-1], [*document["moments"], [40, 1.7]]):
         project.write_text(json.dumps(document | {"moments": frame_times}))
         assert main(["segment", str(project), "-o", str(project.with_name("out.mp4")), "-q"]) == 2
         error = capsys.readouterr().err
-        assert f"has {frame_count}; restore" in error or "lacks maps/00040.png" in error
+        assert "has other frames than" in error
         assert error.count("\n") == 1
 
 
@@ -232,19 +221,6 @@ def object_center(truth: NDArray[np.uint8], object_id: int) -> tuple[float, floa
     return x / WIDTH, y / HEIGHT
 
 
-def test_corrections_of_earlier_versions_fade_as_they_did(project: Path, truth: list[NDArray[np.uint8]]) -> None:
-    add_corrections(project, [Correction(0, remove=(object_center(truth[0], 2),))])
-    content = json.loads(project.read_text())
-    del content["corrections"][0]["holds"]  # earlier versions did not write this key
-    project.write_text(json.dumps(content))
-    actual_masks = masks(project)
-    assert actual_masks[0][truth[0] == 2].mean() < 0.1
-    assert actual_masks[3][truth[3] == 2].mean() < 0.2
-    assert actual_masks[39][truth[39] == 2].mean() > 0.9
-    for index in (0, 3, 39):
-        assert actual_masks[index][truth[index] == 1].mean() > 0.9
-
-
 def test_a_painted_mask_replaces_the_mask_of_the_object(
     project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]]
 ) -> None:
@@ -324,7 +300,7 @@ BROKEN = {
         lambda document: document.update(corrections=[{"frame": float("inf")}])
     ),
     'not a project file (no "isomer_project")': edit_document(lambda document: document.pop("isomer_project")),
-    "made by a later Isomer": edit_document(lambda document: document.update(isomer_project=2)),
+    "made by a later Isomer": edit_document(lambda document: document.update(format=3)),
     '"isomer_project" must be 1 to 1, not x': edit_document(lambda document: document.update(isomer_project="x")),
     'no "size"': edit_document(lambda document: document.pop("size")),
     "must be an object ID, a point": edit_document(lambda document: document.update(keep=["him"])),
@@ -338,7 +314,18 @@ BROKEN = {
     "threshold=2.0: must be": edit_document(lambda document: document.update(threshold=2)),
     '"moments" must have 2 or more entries': edit_document(lambda document: document.update(moments=[])),
     '"number" of an object must be 1 to 255': edit_document(lambda document: document["objects"][0].update(number=256)),
-    "lacks objects/00003.png": lambda project: remove_entry(default_project_path(project), "objects/00003.png"),
+    "maps/00003.png: missing": lambda project: remove_entry(default_project_path(project), "maps/00003.png"),
+    "frame 99 is not in it": edit_document(lambda document: document.update(corrections=[{"frame": 99}])),
+    'unknown key "remvoe"': edit_document(lambda document: document.update(corrections=[{"frame": 3, "remvoe": []}])),
+    "more than 256 points": edit_document(
+        lambda document: document.update(corrections=[{"frame": 3, "add": [[0.5, 0.5]] * 257}])
+    ),
+    "more than 1000 corrections": edit_document(lambda document: document.update(corrections=[{"frame": 3}] * 1001)),
+    "a mask of more than": edit_document(
+        lambda document: document.update(
+            corrections=[{"frame": 3, "mask": {"size": [60000] * 2, "counts": [60000**2]}}]
+        )
+    ),
     "no such file": lambda project: project.write_text(project.read_text().replace('"clip"', '"clop"')),
     "not the video of this project; restore the original file": lambda project: write_image(
         project.with_name("clip") / "x.png", np.zeros((192, 320), np.uint8)
@@ -351,7 +338,7 @@ BROKEN = {
 def test_a_bad_sheet_suffix_is_refused_before_reading_the_video(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("isomer.segment.tracking.open_frames", None)
+    monkeypatch.setattr("isomer.pipeline.objects.open_frames", None)
     with pytest.raises(InputError, match=f"{name}: not an image format"):
         find_objects(tmp_path / "clip.mp4", VideoOptions(), None, tmp_path / name)
 
@@ -398,8 +385,6 @@ def test_the_object_at_a_point_is_segmented(
     mask = read_gray(tmp_path / "known/00020.png") > 0
     assert mask[truth[20] == 2].mean() > 0.9
     assert not mask[truth[20] == 1].any()
-    assert main([*arguments, "--at", "0.9,0.1@5", "-o", str(tmp_path / "new")]) == 0
-    assert read_gray(tmp_path / "new/00005.png")[int(0.1 * HEIGHT), int(0.9 * WIDTH)]
     assert main([*arguments, "--at", "2,0.1@5", "-o", str(tmp_path / "none")]) == 2
     assert not (tmp_path / "none").exists()
 

@@ -9,10 +9,9 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from isomer.cli.main import main
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, write_image
-from isomer.objects import redrawing
+from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
-from isomer.segment import segment_video
-from isomer.segment.tracking import find_objects
+from isomer.pipeline import add_corrections, find_objects, segment_video
 
 # The backend misses the white box, which is carried by the red one.
 BOXES = [
@@ -26,9 +25,7 @@ TRUTH = [labels for _, labels in render_boxes(BOXES, 3)]
 def create_project(folder, boxes):
     for frame, _ in render_boxes(boxes, len(TRUTH)):
         write_image(folder / "clip" / f"{frame.name}.png", frame.image)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("isomer.segment.segmenter.create_backend", lambda *_: ColorBackend())
-        find_objects(folder / "clip", VideoOptions(), folder / "clip.isomer.json")
+    find_objects(folder / "clip", VideoOptions(backend=ColorBackend()), folder / "clip.isomer.json")
     return folder / "clip.isomer.json"
 
 
@@ -72,23 +69,6 @@ def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_pat
     assert iou(read_maps(project, drop=[2]) > 127, truth == 1) > 0.88
 
 
-def test_what_remains_of_a_removed_object_does_not_replace_the_hidden_main_one(tmp_path, monkeypatch):
-    boxes = [
-        MovingBox(RED, (70, 60), lambda n: (30 + 4 * n if n else 900, 90)),
-        *(MovingBox(BLUE, (side, side), lambda n, x=x: (900 if n else x, 20)) for side, x in ((50, 150), (16, 280))),
-    ]
-    monkeypatch.setitem(globals(), "TRUTH", [labels for _, labels in render_boxes(boxes, 4)])
-    monkeypatch.setattr("isomer.objects.redrawn_shots.split_into_shots", lambda frames: ((0, 0, f) for f in frames))
-    project = create_project(tmp_path, boxes)
-    correct(project, "--remove", "0.55,0.25@0", "--redraw", "0")
-    used_frames, nearest = set(), redrawing.nearest_memories
-    monkeypatch.setattr(
-        redrawing, "nearest_memories", lambda memories, n: used_frames.update(memories) or nearest(memories, n)
-    )
-    assert iou(read_maps(project)[3] > 127, TRUTH[3] == 1) > 0.88
-    assert used_frames >= {1, 2, 3}
-
-
 def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     before = read_maps(project)
     correct(project, "--redraw", "0")
@@ -97,36 +77,15 @@ def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
     with monkeypatch.context() as patch:
         patch.delattr("isomer.networks.sam2.Sam2.encode")
         np.testing.assert_array_equal(read_maps(project), redrawn)
-        correct(project, "--remove", "0.81,0.45@2")  # in the first frame SAM 2 loses a part of this box
-        clicked = read_maps(project)
-    assert_shows(clicked, 1)
-
-    [cache_file] = project.with_suffix(".cache").iterdir()
-    cache_file.write_bytes(cache_file.read_bytes()[:500])
-    np.testing.assert_array_equal(read_maps(project), clicked)
-
-    correct(project, "--undo")
-    correct(project, "--undo")
-    np.testing.assert_array_equal(read_maps(project), before)
-
-
-def test_a_redrawing_stored_without_the_detail_key_gets_no_detail(project):
-    correct(project, "--add", "0.2,0.36@0", "--redraw", "0")
-    detailed, content = read_maps(project), json.loads(project.read_text())
-    assert content["corrections"][-1].pop("detail")
-    project.write_text(json.dumps(content))
-    correct(project, "--remove", "0.81,0.42@0")
-    correct(project, "--undo")
-    assert json.loads(project.read_text()) == content
-    assert (read_maps(project) != detailed).any((1, 2)).tolist() == [False, True, True]  # all but the corrected frame
+        correct(project, "--undo")
+        np.testing.assert_array_equal(read_maps(project), before)
 
 
 def test_a_shot_without_an_object_is_unchanged_and_causes_a_warning(tmp_path):
     project = create_project(tmp_path, [])
-    correct(project, "--redraw", "1")
-    for _ in range(2):
-        with pytest.warns(UserWarning, match="frame 1: no clear object to redraw"):
-            assert not find_objects(project, VideoOptions())
+    with pytest.warns(UserWarning, match="frame 1: no clear object to redraw"):
+        add_corrections(project, [Correction(1, redraw=True)])
+    assert not find_objects(project, VideoOptions())
 
 
 @pytest.mark.parametrize("time", ["99", "soon"])

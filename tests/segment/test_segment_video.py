@@ -10,10 +10,10 @@ import pytest
 from numpy.typing import NDArray
 from palettes import read_palette
 
+from isomer import Segmenter, segment_video
 from isomer.errors import InputError
 from isomer.media import OutputWriter, SegmentedFrame, open_frames
 from isomer.media.images.files import read_gray, read_image, write_image
-from isomer.segment import Segmenter, segment_video
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
 

@@ -18,7 +18,7 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from isomer.segment.video import Summary
+from isomer.pipeline import Summary
 
 try:
     import uvicorn

@@ -11,11 +11,11 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.jobs import store_job_maps
 from isomer.errors import InputError
 from isomer.media import open_output
 from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
-from isomer.results.job import store_job_maps
 from isomer.serve.options import Limits
 from isomer.serve.preview import create_preview_format, render_preview
 from isomer.serve.result_tasks import ResultRequest, write_result

@@ -30,8 +30,8 @@ from serving import (
 
 from isomer.media.images.files import encode_image
 from isomer.options import VideoOptions
+from isomer.pipeline import segment_video
 from isomer.results.project import read_project
-from isomer.segment import segment_video
 from isomer.serve import job_queue as queues
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits

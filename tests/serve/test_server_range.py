@@ -11,7 +11,7 @@ import stand_ins
 from serving import Start, as_files, encode, encode_with_tone, gray, unzip, wait
 
 from isomer.media.images.files import encode_image
-from isomer.segment import segment_video
+from isomer.pipeline import segment_video
 
 FPS = 25
 

@@ -35,8 +35,7 @@ from isomer.media import RenderOptions, SegmentedFrame, open_frames
 from isomer.media.images.files import encode_image
 from isomer.media.writing import rendering
 from isomer.options import VideoOptions
-from isomer.segment import segment_video
-from isomer.segment.tracking import find_objects
+from isomer.pipeline import find_objects, segment_video
 from isomer.serve.options import Limits
 
 

@@ -13,6 +13,7 @@ from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
+from operator import attrgetter
 from types import CodeType, ModuleType
 from typing import TYPE_CHECKING, Any, cast
 
@@ -127,7 +128,7 @@ class _RenamedAttribute:
 
     def __get__(self, instance: object, owner: type) -> Any:
         _warn(f"{owner.__name__}.{self._old}", self._new, stacklevel=3)
-        return getattr(owner if instance is None else instance, self._new)
+        return attrgetter(self._new)(owner if instance is None else instance)
 
     def __set__(self, instance: object, value: object) -> None:
         _warn(f"{type(instance).__name__}.{self._old}", self._new, stacklevel=3)

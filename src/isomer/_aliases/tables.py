@@ -38,6 +38,8 @@ MODULES: dict[str, str] = {
     "isomer.segment.objects": "isomer.objects",
     "isomer.segment.objects.project": "isomer.results.project",
     "isomer.segment.prefetch": "isomer.prefetch",
+    "isomer.segment.tracking": "isomer.pipeline",
+    "isomer.segment.video": "isomer.pipeline.video",
     "isomer.train": "isomer.training",
     "isomer.training.appearance": "isomer.recipes.appearance.train",
     "isomer.training.corrections": "isomer.recipes.corrections.train",
@@ -141,6 +143,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "Correction.number": "object_id",
         "Correction.of": "from_dict",
     },
+    "isomer.objects.tracked_object": {"TrackedObject.clearest": "best_frame", "TrackedObject.number": "id"},
     "isomer.objects.video_objects": {"track_objects": "isomer.objects.video_tracker:track_objects"},
     "isomer.objects.video_tracker": {"track_objects(results)": "frames"},
     "isomer.options": {
@@ -149,13 +152,26 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "VideoOptions(outputs)": "formats",
         "VideoOptions.outputs": "formats",
     },
-    "isomer.results.project": {"correct": "isomer.results.project:add_corrections"},
+    "isomer.pipeline.video": {"segment_video(outputs)": "formats"},
+    "isomer.results.project": {
+        "Project.drop": "options.drop",
+        "Project.keep": "options.keep",
+        "Project.moments": "frame_times",
+        "Project.stride": "options.stride",
+        "Project.threshold": "options.threshold",
+        "add_corrections": "isomer.pipeline:add_corrections",
+        "correct": "isomer.pipeline:add_corrections",
+    },
     "isomer.segment": {
         "BACKENDS": "isomer.options:BACKENDS",
         "Backend": "isomer.runtime:Backend",
+        "Summary": "isomer.pipeline:Summary",
+        "segment_video": "isomer.pipeline:segment_video",
     },
-    "isomer.segment.segmenter": {"Segmenter.__call__(objects)": "object_threshold"},
-    "isomer.segment.video": {"segment_video(outputs)": "formats"},
+    "isomer.segment.segmenter": {
+        "Segmenter.__call__(objects)": "object_threshold",
+        "Segmenter.inputs": "network_inputs",
+    },
 }
 """Old names in a module, under its present name:
 

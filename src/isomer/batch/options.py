@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass, replace
-from itertools import chain
 from pathlib import Path
 
 from isomer.batch.inputs import Video
@@ -12,29 +11,14 @@ from isomer.batch.shards import WARM_UP
 from isomer.errors import ArgumentError, suggestion
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import OUTPUT_FORMATS
-from isomer.media.writing import rendering
 from isomer.media.writing.background import open_background
 from isomer.media.writing.formats import check_background
-from isomer.media.writing.rendering import Renderer
 from isomer.option_group import OptionGroup, option
 from isomer.options import VideoOptions
 from isomer.output_settings import output_settings
 
-_SHARD_FORMATS: dict[Renderer, tuple[str, ...]] = {
-    rendering.render_probabilities: ("probabilities",),
-    rendering.render_labels_and_probabilities: ("masks", "probabilities"),
-    rendering.render_cutout: ("cutouts",),
-    rendering.render_cutout16: ("cutouts",),
-    rendering.render_composite: ("cutouts",),
-    rendering.render_composite16: ("cutouts",),
-}
 # Options that do not change the outputs, and the quality preset, whose values are listed one by one.
 _NOT_IN_OUTPUTS = ("quality", "backend", "device", "batch", "ahead", "max_pixels", "shard")
-
-
-def shard_formats(name: str) -> tuple[str, ...]:
-    """Return the formats that store the results of shards for an output format, with 8 bits per pixel."""
-    return _SHARD_FORMATS.get(OUTPUT_FORMATS[name].render, ("masks",))
 
 
 @dataclass(frozen=True)
@@ -68,13 +52,6 @@ class BatchOptions(VideoOptions):
         doublings = math.ceil(math.log2(self.max_step))
         if max(self.max_step, doublings * self.preset_values.key_interval) > ANCHOR_INTERVAL:
             raise ArgumentError("shard", self.shard, "key_interval or max_step is too large; lower one")
-
-    @property
-    def shard_formats(self) -> tuple[str, ...]:
-        """Formats that store the results of a shard."""
-        if self.needs_tracking:
-            return ("probabilities",)  # at the size of the network
-        return tuple(dict.fromkeys(chain.from_iterable(map(shard_formats, self.formats))))
 
     def output_paths(self, video: Video) -> dict[str, Path]:
         """Return the path of each output of a video, by format."""

@@ -111,6 +111,8 @@ class RecordingFlow:
             double a step of 1 up to the largest one.
     """
 
+    takes_small_frames = True  # as the estimators that have a name; see `isomer.segment.parking`
+
     def __init__(self, estimate: FlowEstimator, key_interval: int) -> None:
         self._estimate = estimate
         self._key_interval = key_interval

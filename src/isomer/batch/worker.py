@@ -8,41 +8,30 @@ import os
 import shutil
 import time
 import warnings
-from collections.abc import Generator, Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager, closing
+from collections.abc import Sequence
+from contextlib import closing
 from dataclasses import dataclass
-from functools import partial
 from itertools import islice
 from pathlib import Path
-
-import numpy as np
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import WARM_UP, RecordingFlow, Shard, look_ahead
 from isomer.errors import InputError
-from isomer.files import atomic_path, remove_partial_files
+from isomer.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.flow import create_flow
-from isomer.flow.backward import add_backward_flow
 from isomer.media import (
     OUTPUT_FORMATS,
-    Frame,
     FrameSource,
-    OutputWriter,
-    RenderOptions,
-    SegmentedFrame,
     open_frames,
-    open_outputs,
 )
-from isomer.media.images.files import decode_unchanged, read_bytes, read_gray
 from isomer.media.reading.sampling import SampledFrames
-from isomer.media.writing.image_folders import open_png_folder
-from isomer.media.writing.stream import warn_if_empty, write_frames
-from isomer.objects.video_tracker import VideoTracker
+from isomer.objects.tracked_object import FrameTime
 from isomer.options import SegmenterOptions
+from isomer.pipeline import identify_objects, read_results, segment_frames, write_outputs
+from isomer.pipeline.outputs import SegmentedFrames
+from isomer.results import Results
 from isomer.segment import Segmenter
-from isomer.segment.tracking import restore_frames, segment_frames
-from isomer.spool import probability_from_uint8
 
 _log = logging.getLogger(__name__)
 
@@ -141,15 +130,13 @@ class BatchWorker:
         if can_split and 0 < options.shard < (frames.count or 0):
             return NeedsSharding(frames.count or 0)
         self._flow.begin()
-        with self._open_writers(video, frames) as writers:
-            count = write_frames(segment_frames(self._segmenter, frames, options), writers)
-        return VideoResult(tuple(str(writer.path) for writer in writers), count)
+        return self._write(video, frames, segment_frames(self._segmenter, frames, options))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
         """Segment a shard into `folder`, unless it is there, or repair it; see `isomer.batch.shards`."""
         options = self._options
         stride = options.stride
-        record = folder / f"{shard.start}.json"
+        record, archive = folder / f"{shard.start}.pairs.json", folder / f"{shard.start}.zip"
         previous: list[int] = json.loads(record.read_text()) if record.exists() else []
         if previous and shard.step is None:
             return ShardResult(previous)
@@ -161,8 +148,9 @@ class BatchWorker:
         self._flow.begin(shard.seam * stride, shard.step, stride)
         pairs: list[int] = []
         unchanged = 0  # number of successive key frames with the same flow as before the repair
-        with self._open_shard_writers(folder, source) as writers, closing(self._predict(frames)) as segmented_frames:
-            for frame in segmented_frames:
+        stream = self._segmenter.predict_stored_maps(frames, flow=False, bystanders=options.needs_tracking)
+        with Results() as results, closing(stream):
+            for frame, values, main_values, _ in stream:
                 position = frame.index // stride
                 if position < shard.seam:
                     continue
@@ -171,51 +159,30 @@ class BatchWorker:
                     unchanged = unchanged + 1 if previous[len(pairs) : len(pairs) + 1] == [pair] else 0
                 if unchanged == 2:  # the map of the first one still depends on a neighbor that has changed
                     pairs += previous[len(pairs) :]
+                    _append(results, archive, start=len(results))
                     break
                 pairs.append(pair)
                 if position == shard.stop:
                     break
                 if position >= shard.start:
-                    for writer in writers:
-                        writer.write(frame)
+                    results.append(FrameTime(frame.index, frame.time), values, main_values)
+            with atomic_path(archive) as temporary, report_write_errors(archive):
+                results.save(temporary)
         with atomic_path(record) as temporary:
             temporary.write_text(json.dumps(pairs))
         return ShardResult(pairs)
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
         """Write the outputs of a video from its finished shards, and remove their folder."""
-        frames = self._open(video)
-        with self._open_writers(video, frames) as writers:
-            merge = self._merge_objects if self._options.needs_tracking else self._merge_maps
-            count = write_frames(merge(frames, folder), writers)
+        options, frames = self._options, self._open(video)
+        with Results(threshold=options.threshold) as results:
+            for archive in sorted(folder.glob("[0-9]*.zip"), key=lambda path: int(path.stem)):
+                _append(results, archive)
+            if options.needs_tracking or options.edges == "matte":  # mattes need the cuts
+                identify_objects(frames, results)
+            result = self._write(video, frames, read_results(frames, results, options))
         shutil.rmtree(folder, ignore_errors=True)
-        return VideoResult(tuple(str(writer.path) for writer in writers), count)
-
-    def _predict(self, frames: Iterable[Frame]) -> Generator[SegmentedFrame, None, None]:
-        """Yield segmented frames; for tracking, their maps have the size of the network's output."""
-        if not self._options.needs_tracking:
-            yield from self._segmenter(frames)
-            return
-        with closing(self._segmenter.predict_maps(frames)) as predictions:
-            yield from (SegmentedFrame.from_frame(item.frame, item.probability) for item in predictions)
-
-    def _merge_maps(self, frames: FrameSource, folder: Path) -> Generator[SegmentedFrame, None, None]:
-        """Yield the segmented frames of a video from the outputs of its shards."""
-        options = self._options
-        return warn_if_empty((_read_shards(folder, frame, options) for frame in frames), options.threshold)
-
-    def _merge_objects(self, frames: FrameSource, folder: Path) -> Generator[SegmentedFrame, None, None]:
-        """Yield the segmented frames of a video from the outputs of its shards, with the selected objects only."""
-        paths: list[Path] = []
-
-        def read_frames() -> Iterator[SegmentedFrame]:
-            for frame in frames:
-                paths.append(folder / "probabilities" / f"{frame.name}.png")
-                yield SegmentedFrame.from_frame(frame, probability_from_uint8(read_gray(paths[-1])))
-
-        with VideoTracker(self._options.threshold) as tracker:
-            objects = tracker.track(add_backward_flow(read_frames()))
-            yield from restore_frames(frames, map(read_gray, paths), objects, self._options)
+        return result
 
     def _open(self, video: Video) -> SampledFrames:
         """Open a video with all that its outputs need."""
@@ -224,41 +191,20 @@ class BatchWorker:
         source = open_frames(video.path, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
         return SampledFrames(source, options.stride, options.start, options.end)
 
-    def _open_shard_writers(self, folder: Path, source: FrameSource) -> AbstractContextManager[list[OutputWriter]]:
-        """Open the outputs of a shard, in folders that the shards of a video share."""
-        open_writer = partial(open_png_folder, is_shared=True)
-        formats = self._options.shard_formats
-        outputs = [(OUTPUT_FORMATS[name]._replace(open_writer=open_writer), folder / name) for name in formats]
-        unadjusted = RenderOptions(self._options.threshold)  # masks are adjusted when the shards are merged
-        return open_outputs(outputs, source, unadjusted)
-
-    def _open_writers(self, video: Video, source: FrameSource) -> AbstractContextManager[list[OutputWriter]]:
+    def _write(self, video: Video, frames: FrameSource, segmented_frames: SegmentedFrames) -> VideoResult:
         paths = self._options.output_paths(video)
         for path in paths.values():
             remove_partial_files(path)  # only one worker at a time writes it
         outputs = [(OUTPUT_FORMATS[name], path) for name, path in paths.items()]
-        return open_outputs(outputs, source, RenderOptions.from_options(self._options, source))
+        count = write_outputs(frames, segmented_frames, outputs, self._options)
+        return VideoResult(tuple(map(str, paths.values())), count)
 
 
-def _read_shards(folder: Path, frame: Frame, options: BatchOptions) -> SegmentedFrame:
-    """Return a segmented frame that renders as the one whose outputs are stored in the folder."""
-    planes = {}
-    for name in options.shard_formats:
-        file = folder / name / f"{frame.name}.png"
-        planes[name] = np.divide(decode_unchanged(read_bytes(file), file, options.max_pixels), 255, dtype=np.float32)
-    threshold = np.float32(options.threshold)
-    alpha = planes["cutouts"][..., 3] if "cutouts" in planes else None
-    if "masks" in planes and "probabilities" in planes:
-        # Rounding may have moved a pixel across the threshold: move it back, as little as possible.
-        below = np.nextafter(threshold, np.float32(0))
-        probability = planes["probabilities"]
-        is_object = planes["masks"] > 0
-        probability = np.where(is_object, np.maximum(probability, threshold), np.minimum(probability, below))
-    elif alpha is not None and len(planes) == 1:
-        probability = (alpha - np.float32(0.5)) / 2 + threshold
-    else:
-        probability = planes.get("masks", planes.get("probabilities"))
-    return SegmentedFrame.from_frame(frame, np.asarray(probability, np.float32), alpha=alpha)
+def _append(results: Results, archive: Path, start: int = 0) -> None:
+    """Append the frames of a shard, from a position on."""
+    with Results.open(archive) as shard:
+        for position in range(start, len(shard)):
+            results.append(shard.frame_times[position], shard.maps[position], shard.main_maps[position])
 
 
 def _name_video(video: Video, error: str) -> str:

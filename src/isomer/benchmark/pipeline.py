@@ -33,13 +33,13 @@ from isomer.model.zoo import create_model
 from isomer.objects.detail import DetailRefiner
 from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions
+from isomer.pipeline import segment_video
 from isomer.runtime import Runtime, create_backend
 from isomer.runtime.machine import processor
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.key_frames import KeyFrame
 from isomer.segment.segmenter import Segmenter
 from isomer.segment.smoothing import smooth
-from isomer.segment.video import segment_video
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer

@@ -37,8 +37,8 @@ def run(arguments: argparse.Namespace) -> int:
     """Convert the masks and print the names of the outputs."""
     from isomer.errors import InputError
     from isomer.media.convert import convert_masks
+    from isomer.pipeline.projects import create_project_from_masks
     from isomer.results.project import is_project
-    from isomer.results.project_writer import create_project_from_masks
 
     if arguments.out and arguments.old_out:
         raise InputError(f"{arguments.old_out}: one argument too many; name the output by -o alone")

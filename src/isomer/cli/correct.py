@@ -1,8 +1,8 @@
-"""Correct the masks of a project file.
+"""Correct the masks of a video or of its project file.
 
-`isomer objects clip.mp4 -o clip.isomer.json` writes that file, and `isomer segment clip.isomer.json` writes outputs of
-the corrected masks. A correction holds through its shot. X, Y, W and H are fractions of the frame, 0 to
-1; T is a time, such as 3.2s, or a frame index, such as 80.
+The corrections of clip.mp4 are kept in clip.isomer.json, and `isomer segment clip.isomer.json` writes outputs of the
+corrected masks. A correction holds through its shot. X, Y, W and H are whole pixels, or fractions of the frame from 0
+to 1; T is a time, such as 3.2s, or a frame index, such as 80.
 """
 
 from __future__ import annotations
@@ -11,18 +11,17 @@ import argparse
 from pathlib import Path
 
 from isomer.cli._arguments import add_json_argument, add_max_pixels, max_pixels_of, print_next_step, print_result
+from isomer.errors import InputError
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    parser.add_argument("project", type=Path, metavar="PROJECT", help="project file, such as clip.isomer.json")
+    parser.add_argument("project", type=Path, metavar="INPUT", help="video file, image folder or project file")
     parser.add_argument("--add", nargs="+", default=[], metavar="X,Y@T", help="points on the object")
     parser.add_argument("--remove", nargs="+", default=[], metavar="X,Y@T", help="points off the object")
     parser.add_argument("--box", nargs="+", default=[], metavar="X,Y,W,H@T", help="boxes around the whole object")
     parser.add_argument("--mask", nargs="+", default=[], metavar="PNG@T", help="masks on black or transparent")
-    parser.add_argument(
-        "--redraw", nargs="+", default=[], metavar="T", help="then let SAM 2 redraw this shot: accurate, slow"
-    )
+    parser.add_argument("--redraw", nargs="+", default=[], metavar="T", help="draw the objects of this shot anew")
     parser.add_argument("--object", type=int, metavar="ID", help="object to correct (default: the one touched)")
     parser.add_argument("--undo", action="store_true", help="undo the last correction")
     add_max_pixels(parser)
@@ -32,13 +31,25 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Add the corrections to the project file."""
     from isomer.objects.correction_parser import parse_corrections
-    from isomer.results.project import add_corrections, read_project
+    from isomer.options import VideoOptions
+    from isomer.pipeline import add_corrections, find_objects
+    from isomer.results.project import SUFFIX, is_project, read_project
 
+    options, progress = VideoOptions(max_pixels=max_pixels_of(arguments)), not arguments.quiet
+    video = arguments.project
+    if not is_project(video) and video.suffix != ".json":
+        video = video if video.name not in ("", "..") else video.resolve()
+        arguments.project = video.with_name((video.name if video.is_dir() else video.stem) + SUFFIX)
+        if not arguments.project.exists() and not arguments.undo:
+            find_objects(video, options, arguments.project, progress=progress)
+        elif (video.parent / read_project(arguments.project).video).resolve() != video.resolve():
+            raise InputError(f"{arguments.project}: is the project of another video; rename it, or give a project file")
     before = read_project(arguments.project)
     texts = {name: getattr(arguments, name) for name in ("add", "remove", "box", "mask", "redraw")}
-    max_pixels = max_pixels_of(arguments)
-    corrections = parse_corrections(before.frame_times, **texts, object_id=arguments.object, max_pixels=max_pixels)
-    project = add_corrections(arguments.project, corrections, undo=arguments.undo)
+    corrections = parse_corrections(
+        before.frame_times, **texts, object_id=arguments.object, size=before.size, max_pixels=options.max_pixels
+    )
+    project = add_corrections(arguments.project, corrections, undo=arguments.undo, options=options, progress=progress)
     count = len(project.corrections)
     text = f"{count} correction{'s' * (count != 1)}"
     object_ids = {*(obj.id for obj in before.objects), *(correction.object_id for correction in before.corrections)}

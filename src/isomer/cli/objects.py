@@ -37,8 +37,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Track the objects and print a table of them."""
+    from isomer.pipeline import find_objects
     from isomer.results.project import is_project
-    from isomer.segment.tracking import find_objects
 
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, arguments.sheet)

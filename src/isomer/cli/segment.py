@@ -7,7 +7,8 @@ format: -o out.webm writes a cutout. `isomer batch` segments several videos.
 from __future__ import annotations
 
 import argparse
-from collections.abc import Sequence
+import time
+from dataclasses import replace
 from pathlib import Path
 
 from isomer.cli._arguments import (
@@ -41,14 +42,17 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Segment the video and print the names of the outputs."""
-    from isomer.segment import segment_video
+    started = time.perf_counter()  # before the imports, which the user waits for too
+    from isomer.pipeline import segment_video
+    from isomer.pipeline.outputs import choose_formats
 
-    arguments.formats = _choose_formats(arguments)
+    arguments.formats = choose_formats(arguments.formats, arguments.out, arguments.background)
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, formats=options.formats)
     summary = segment_video(
         arguments.input, arguments.out, **options.as_dict(VideoOptions), at=arguments.at, progress=not arguments.quiet
     )
+    summary = replace(summary, seconds=time.perf_counter() - started)
     rate = summary.frames / summary.seconds
     written = ", ".join(map(str, summary.outputs))
     print_result(
@@ -64,22 +68,3 @@ def run(arguments: argparse.Namespace) -> int:
     if not (options.needs_tracking or arguments.at):
         print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)
     return 0
-
-
-def _choose_formats(arguments: argparse.Namespace) -> Sequence[str]:
-    """Return the output formats: if none is given, one with the suffix of the output that shows a given background."""
-    from isomer.media import OUTPUT_FORMATS
-
-    formats: Sequence[str] = arguments.formats
-    output: Path | None = arguments.out
-    if formats is not VideoOptions.formats:
-        return formats
-    has_background = arguments.background != VideoOptions.background
-    if has_background:
-        formats = ["composite"]
-    if output is None or not output.suffix or output.is_dir():
-        return formats
-    suffix = output.suffix.lower()
-    names = [name for name, form in OUTPUT_FORMATS.items() if Path(form.suffix).suffix == suffix]
-    names.sort(key=lambda name: has_background and not OUTPUT_FORMATS[name].shows_background)
-    return names[:1] or formats

@@ -64,7 +64,7 @@ def _segment_clip(name: str, device: str = "auto") -> NDArray[np.uint8]:
     import numpy as np
 
     from isomer.media.images.files import read_gray
-    from isomer.segment import segment_video
+    from isomer.pipeline import segment_video
 
     with tempfile.TemporaryDirectory() as folder:
         summary = segment_video(_CLIP, folder, formats=["overlay", "probabilities"], backend=name, device=device)

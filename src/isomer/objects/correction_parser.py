@@ -11,12 +11,14 @@ import numpy as np
 from isomer.errors import ArgumentError, InputError
 from isomer.media.annotations.mask_image import alpha_is_mask, decode_mask
 from isomer.media.annotations.rle import RLE, encode_rle
-from isomer.media.images.files import read_bytes, read_image
+from isomer.media.images.files import decode_unchanged, read_bytes, read_image
 from isomer.object_selector import FrameReference, parse_point, parse_time
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
+
+_SAME_SHAPE = 0.02  # relative difference of two aspect ratios that rounding of sizes explains
 
 
 def parse_corrections(
@@ -28,9 +30,13 @@ def parse_corrections(
     mask: Sequence[str] = (),
     redraw: Sequence[str] = (),
     object_id: int | None = None,
+    size: tuple[int, int] | None = None,
     max_pixels: int = VideoOptions.max_pixels,
 ) -> list[Correction]:
-    """Return one correction per frame, in their order, and then those that redraw, from options of `isomer correct`."""
+    """Return one correction per frame, in their order, and then those that redraw, from options of `isomer correct`.
+
+    `size` is that of the frames, as (width, height): points and boxes may then be in pixels.
+    """
     if object_id is not None and not 1 <= object_id <= 255:
         raise ArgumentError("object", object_id, "object IDs must be 1 to 255")
     entries: defaultdict[int, dict[str, Any]] = defaultdict(dict)
@@ -41,7 +47,7 @@ def parse_corrections(
     for argument, texts in (("add", add), ("remove", remove)):
         for text in texts:
             try:
-                point = parse_point(text)
+                point = parse_point(text).in_fractions(size)
                 entries_at(point.time).setdefault(argument, []).append((point.x, point.y))
             except ValueError as error:
                 raise ArgumentError(argument, text, str(error)) from None
@@ -52,7 +58,9 @@ def parse_corrections(
                 frame_entries = entries_at(parse_time(time))
                 if argument in frame_entries:
                     raise ValueError(f"the frame has a {argument} already; give one")
-                frame_entries[argument] = _read_mask(value, max_pixels) if argument == "mask" else _parse_box(value)
+                frame_entries[argument] = (
+                    _read_mask(value, size, max_pixels) if argument == "mask" else _parse_box(value, size)
+                )
                 Correction.from_dict({"frame": 0, argument: frame_entries[argument]})
             except InputError:
                 raise
@@ -70,19 +78,27 @@ def parse_corrections(
     ]
 
 
-def _read_mask(path: str, max_pixels: int) -> RLE:
+def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
     """Return the mask in an image file, in any color on black or transparent, as run lengths."""
     alpha = decode_mask(read_bytes(path), path, max_pixels).alpha
     brightness = read_image(path, max_pixels).max(-1) if alpha is None or not alpha_is_mask([alpha]) else alpha
+    if brightness is not alpha and (values := decode_unchanged(read_bytes(path), path, max_pixels)).dtype == np.uint16:
+        brightness = values[..., :3].max(-1) if values.ndim == 3 else values  # 8 bits would lose small labels
+    height, width = brightness.shape
+    if size and brightness.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
+        raise InputError(f"{path}: {width}x{height} but the video is {size[0]}x{size[1]}; give a mask of its shape")
     relative = brightness / max(int(brightness.max()), 1)
     if np.count_nonzero((relative > 0.1) & (relative < 0.9)) > relative.size / 2:
         raise InputError(f"{path}: is a photograph, not a mask; paint the object on black")
     return encode_rle((brightness > brightness.max() / 2).astype(np.uint8))
 
 
-def _parse_box(text: str) -> tuple[float, ...]:
+def _parse_box(text: str, size: tuple[int, int] | None) -> tuple[float, ...]:
     try:
         x, y, width, height = map(float, text.split(","))
     except ValueError:
         raise ValueError("must be a box with a time such as 0.1,0.2,0.3,0.4@3.2s") from None
+    if size and max(width, height) > 1 and all(part.strip().isdecimal() for part in text.split(",")):
+        left, top = x / size[0], y / size[1]
+        return left, top, (x + width) / size[0] - left, (y + height) / size[1] - top
     return x, y, width, height

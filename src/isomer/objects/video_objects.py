@@ -92,7 +92,7 @@ class VideoObjects:
 
     def _find_at_point(self, argument: str, text: str, point: FramePoint) -> int:
         try:
-            position = position_of(self.frame_times, point.time)
+            position, point = position_of(self.frame_times, point.time), point.in_fractions(None)
         except ValueError as error:
             raise ArgumentError(argument, text, str(error)) from None
         object_id = self.find_object_at(position, point.x, point.y)
@@ -125,6 +125,9 @@ def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
     if time.value > values[-1] + _MAX_DELAY:
         last = frame_times[-1]
         raise ValueError(f"after the last frame, {last.index}, at {last.time:.2f} s")
+    if time.value < values[0] - (values[-1] - values[0]) / max(len(values) - 1, 1) / 2:
+        first = frame_times[0]
+        raise ValueError(f"before the first frame, {first.index}, at {first.time:.2f} s; count from the video's start")
     return min(range(len(values)), key=lambda position: abs(values[position] - time.value))
 
 

@@ -7,12 +7,16 @@ from contextlib import closing
 
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
-from isomer.media import Frame
+from isomer.media import Frame, FrameSource
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_tracker import VideoTracker
+from isomer.options import SegmenterOptions, VideoOptions
+from isomer.progress import Progress
 from isomer.results import Results
 from isomer.segment import Segmenter
+from isomer.segment.pass_progress import FramesWithProgress
 from isomer.spool import probability_from_uint8
+from isomer.tracking.session import Session
 
 
 def segment_to_results(
@@ -38,6 +42,27 @@ def segment_to_results(
 
     with closing(segmenter.predict_stored_maps(frames)) as stream:
         _identify(store(), results)
+
+
+def create_results(frames: FrameSource, options: VideoOptions, progress: bool = False) -> Results:
+    """Load the model and segment a video into temporary results; `progress` shows a bar on standard error."""
+    results, segmenter = Results(threshold=options.threshold), Segmenter(**options.as_dict(SegmenterOptions))
+    with Progress(frames.count, "frame", shown=progress) as bar:
+        counted = FramesWithProgress(frames, options.preset_values.passes, progress)
+        segment_to_results(segmenter, counted, results, lambda _: bar.step())
+    return results
+
+
+def open_session(frames: FrameSource, results: Results, options: VideoOptions) -> Session:
+    """Return a session that corrects results."""
+    return Session(frames, results, detail=options.preset_values.detail)
+
+
+def finish_tracking(session: Session, progress: bool = False) -> None:
+    """Carry the corrections of a session to all frames; `progress` shows a bar on standard error."""
+    with Progress(session.pending, "frame", shown=progress and session.pending > 0) as bar:
+        for _ in session.track():
+            bar.step()
 
 
 def identify_objects(frames: Iterable[Frame], results: Results) -> None:

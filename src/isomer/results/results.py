@@ -22,7 +22,7 @@ import zlib
 from bisect import bisect_right
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import pairwise
 from pathlib import Path
@@ -61,6 +61,21 @@ class Step:
     names: dict[int, str] = field(default_factory=dict)
     objects: list[TrackedObject] = field(default_factory=list)
     is_complete: bool = False
+
+    def renumber(self, frames: dict[int, FrameTime]) -> Step:
+        """Return the step with other indices and times, given by the present index of each frame."""
+        objects = [
+            replace(
+                obj,
+                start=frames[obj.spans[0][0]].time,
+                end=frames[obj.spans[-1][1]].time,
+                spans=tuple((frames[first].index, frames[last].index) for first, last in obj.spans),
+                best_frame=frames[obj.best_frame].index,
+            )
+            for obj in self.objects
+        ]
+        correction = self.correction and replace(self.correction, frame=frames[self.correction.frame].index)
+        return replace(self, correction=correction, objects=objects)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the step as in `results.json`."""
@@ -129,9 +144,10 @@ class Results:
                 archive = zipfile.ZipFile(path)
                 results._reset(zipfile.Path(archive), 0.5)
                 results._release = weakref.finalize(results, archive.close)
-                if any(entry.file_size > _MAX_ENTRY_BYTES for entry in archive.infolist()):
-                    raise ValueError(f"a file in it has more than {_MAX_ENTRY_BYTES >> 20} MB")
+                check_sizes(archive)
             results._load()
+        except InputError:
+            raise
         except _DAMAGE as error:
             raise InputError(f"{path}: cannot be read ({reason(error)}); segment the video again") from error
         except (AttributeError, KeyError, OverflowError, TypeError, ValueError) as error:
@@ -149,19 +165,25 @@ class Results:
         if self.cuts and not all(self.shots):
             raise ValueError("cuts outside the video")
 
-    def copy(self, folder: Path | None = None) -> Results:
-        """Return the same results in another folder, or in a temporary one."""
+    def copy(self, folder: Path | None = None, frame_times: Sequence[FrameTime] | None = None) -> Results:
+        """Return the same results in another folder or in a temporary one; with `frame_times`, numbered anew."""
+        source = copy.copy(self)
+        if frame_times is not None:
+            frames = {old.index: new for old, new in zip(self.frame_times, frame_times, strict=True)}
+            source.frame_times = list(frame_times)
+            source.steps = [step.renumber(frames) for step in self.steps]
+            source.undone = [step.renumber(frames) for step in self.undone]
         other = Results(folder, self.threshold)
-        for name in self._list_files():
-            other._store(name, self._read_file(name))
+        for name, data in source._read_files():
+            other._store(name, data)
         other._load()
         return other
 
     def save(self, path: Path) -> None:
         """Write the results as a zip; the same results give the same bytes."""
         with zipfile.ZipFile(path, "w") as archive:
-            for name in self._list_files():
-                archive.writestr(zipfile.ZipInfo(name), self._read_file(name))
+            for name, data in self._read_files():
+                archive.writestr(zipfile.ZipInfo(name), data)
 
     def close(self) -> None:
         """Close the zip, or delete the temporary folder."""
@@ -242,7 +264,7 @@ class Results:
         """Add a frame with its probability map times 255, and that without bystanders if it has some."""
         self._store_maps(0, len(self), values, main_values)
         with self._report_full_disk(), (self._folder / _FRAMES).open("ab") as file:
-            file.write(f"{json.dumps([frame_time.index, frame_time.time])}\n".encode())
+            file.write(_format_line(frame_time))
         self.frame_times.append(frame_time)
 
     def set_objects(self, objects: VideoObjects, cuts: Sequence[int]) -> None:
@@ -357,9 +379,15 @@ class Results:
         except (*_DAMAGE, KeyError) as error:
             raise InputError(f"{self._root / name}: missing or damaged; segment the video again") from error
 
+    def _read_files(self) -> Iterator[tuple[str, bytes]]:
+        """Yield the name and the content of each file."""
+        yield from ((name, self._read_file(name)) for name in self._list_files())
+        yield _FRAMES, b"".join(map(_format_line, self.frame_times))
+        if self.has_objects:
+            yield _STATE, self._format_state()
+
     def _list_files(self) -> Iterator[str]:
-        """Yield the names of all files of the layout; a zip of somebody else may have others."""
-        yield from (name for name in (_FRAMES, _STATE) if (self._root / name).exists())
+        """Yield the names of all maps and label maps; a zip of somebody else may have others."""
         for number in range(max(len(self.steps) + len(self.undone), 1)):
             for position in self.changed_positions(number):
                 names = (_file_name(number, kind, position) for kind in (_MAPS, _MAIN, _LABELS))
@@ -375,9 +403,12 @@ class Results:
         self._store(_file_name(number, _MAPS, position), encode_image(values))  # last: readers look for this one
 
     def _store_state(self) -> None:
+        self._store(_STATE, self._format_state())
+
+    def _format_state(self) -> bytes:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))
         state = {"threshold": self.threshold, "cuts": self.cuts, "steps": steps, "undone": undone}
-        self._store(_STATE, json.dumps(state).encode())
+        return json.dumps(state).encode()
 
     def _store(self, name: str, data: bytes) -> None:
         # Not `atomic_path`, which searches the folder for abandoned files: here that would be once per frame.
@@ -399,6 +430,18 @@ class Results:
             raise InputError(
                 f"{self._folder.parent}: no space for temporary files ({error.strerror}); free some, or set TMPDIR"
             ) from error
+
+
+def check_sizes(archive: zipfile.ZipFile) -> None:
+    """Raise InputError if a file in a zip of results is too large to unpack."""
+    for entry in archive.infolist():
+        if entry.file_size > _MAX_ENTRY_BYTES:
+            problem = f"unpacks to more than {_MAX_ENTRY_BYTES >> 20} MiB"
+            raise InputError(f"{archive.filename}: {brief(entry.filename)} {problem}; create the project again")
+
+
+def _format_line(frame_time: FrameTime) -> bytes:
+    return f"{json.dumps([frame_time.index, frame_time.time])}\n".encode()
 
 
 def _step_folder(number: int) -> str:

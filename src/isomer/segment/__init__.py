@@ -1,6 +1,5 @@
-"""Segment videos and streams of frames."""
+"""The stream: key frames, the network, smoothing, detail and edges."""
 
 from isomer.segment.segmenter import Segmenter
-from isomer.segment.video import Summary, segment_video
 
-__all__ = ["Segmenter", "Summary", "segment_video"]
+__all__ = ["Segmenter"]

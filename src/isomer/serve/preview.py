@@ -23,6 +23,7 @@ from av.video.reformatter import VideoReformatter
 from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.files import FileTransaction
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
@@ -30,7 +31,6 @@ from isomer.media.frame import Source, display_size, get_audio
 from isomer.media.reading.audio import AudioSource
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.video import open_h264
-from isomer.objects.shot_frames import ShotReader
 from isomer.prefetch import Stages
 from isomer.segment.edges.refinement import EdgeRefiner
 from isomer.spool import probability_from_uint8, probability_to_uint8

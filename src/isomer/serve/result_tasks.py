@@ -18,22 +18,21 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.jobs import CorrectionData, JobResults
+from isomer._legacy.migration import migrate
 from isomer.errors import InputError
-from isomer.files import FileTransaction
 from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, RenderOptions, open_output
 from isomer.media.images.files import encode_image
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.stream import write_frames
 from isomer.objects.contact_sheet import thumbnails
-from isomer.objects.corrections import Correction, EditedMaps
-from isomer.objects.tracked_object import MapSequence
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import EditedMaps, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.results.corrected import include_in_project
-from isomer.results.job import CorrectionData, JobResults
-from isomer.results.project import SUFFIX, add_corrections, default_project_path
-from isomer.results.project_writer import create_project
-from isomer.segment.tracking import restore_frames
+from isomer.pipeline import read_results
+from isomer.results import Results
+from isomer.results.project import SUFFIX, default_project_path, save_project
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
 from isomer.serve.preview import Preview, render_preview, stack_with_map
@@ -122,9 +121,11 @@ class _ResultWriter:
 
         output = OUTPUT_FORMATS[self.request.kind]
         target = self.path.with_name("images") if output.is_folder else self.path
-        maps, objects = self._correct()
-        with open_output(output, target, self.source, RenderOptions.from_options(options, self.source)) as writer:
-            write_frames(restore_frames(read_frames(), maps, objects, options), [writer])
+        with (
+            self._migrate() as results,
+            open_output(output, target, self.source, RenderOptions.from_options(options, self.source)) as writer,
+        ):
+            write_frames(read_results(read_frames(), results, options), [writer])
         if output.is_folder:
             _move_to_zip(sorted(target.iterdir()), self.path)
 
@@ -170,14 +171,15 @@ class _ResultWriter:
             raise InputError("project: needs a whole video, but the job has a part of one; submit the whole video")
         request = self.request
         project = self.path.with_name((Path(request.name).stem or "video") + SUFFIX)
-        with FileTransaction() as stage:
-            objects, maps = self.results.objects(), self.results.maps
-            create_project(project, stage, self.source, request.name, request.options, objects, maps)
-        if corrections := [Correction.from_dict(dict(correction)) for correction in request.corrections]:
-            add_corrections(project, corrections)
-            corrected = self.results.corrected(request.corrections)
-            include_in_project(default_project_path(project), corrections, request.options.threshold, *corrected)
+        with self._migrate() as results:
+            save_project(project, results, self.source, request.options, request.name)
         _move_to_zip([project, default_project_path(project)], self.path)
+
+    def _migrate(self) -> Results:
+        results = Results(threshold=self.request.options.threshold)
+        corrections = [Correction.from_dict(dict(correction)) for correction in self.request.corrections]
+        migrate(results, self.source, self.results.open_cache(), corrections)
+        return results
 
     def _correct(self) -> tuple[MapSequence, VideoObjects | None]:
         """Return the maps with the corrections of the job, and the objects if the result needs them."""

@@ -4,7 +4,7 @@ The folder of a job has
 
     video or frames/   the upload
     range.json         `start` and `end` in seconds, frame rate `fps` and `crop`, as far as they are given
-    maps.zip           the probability maps; objects and corrections are beside it, see `isomer.results.job`
+    maps.zip           the probability maps; objects and corrections are beside it, see `isomer._legacy.jobs`
     preview.mp4        the video of the page, see `isomer.serve.preview`
     times.json         times of the frames in seconds
     backgrounds/       uploaded backgrounds of composites
@@ -26,13 +26,13 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.jobs import store_job_maps
 from isomer.errors import InputError
 from isomer.media import Frame, FrameSource, open_output
 from isomer.media.images.files import is_still_image, read_gray
 from isomer.media.writing.background import open_background
 from isomer.objects.tracked_object import FrameTime
 from isomer.options import SegmenterOptions, VideoOptions
-from isomer.results.job import store_job_maps
 from isomer.segment import Segmenter
 from isomer.serve.options import Limits
 from isomer.serve.preview import create_preview_format, render_preview

@@ -7,10 +7,11 @@ import cv2
 import numpy as np
 import pytest
 
+from isomer._legacy.corrections.added_objects import find_added_objects
+from isomer._legacy.corrections.apply import apply_corrections
 from isomer.media import Frame
 from isomer.media.annotations.rle import encode_rle
-from isomer.objects.added_objects import find_added_objects
-from isomer.objects.corrections import Correction, apply_corrections
+from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.serve.jobs import Job

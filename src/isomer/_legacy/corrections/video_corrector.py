@@ -8,9 +8,9 @@ from itertools import groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, NamedTuple
 
+from isomer._legacy.corrections.shot_corrections import ShotCorrector
+from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.masks import Mask
-from isomer.objects.shot_corrections import ShotCorrector
-from isomer.objects.shot_frames import ShotReader
 from isomer.objects.tracked_object import EditedMaps, MapSequence, add_object, next_id
 from isomer.objects.video_objects import VideoObjects
 

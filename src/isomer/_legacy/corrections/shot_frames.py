@@ -8,11 +8,11 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.key_frames import split_into_shots
+from isomer._legacy.corrections.change_model import Keys
+from isomer._legacy.corrections.mask_corrector import FrameFeatures, load_corrector, resize_frame
+from isomer._legacy.cuts import split_into_shots
 from isomer.media import Frame
 from isomer.media.images.resize import resize_image
-from isomer.objects.change_model import Keys
-from isomer.objects.mask_corrector import FrameFeatures, load_corrector, resize_frame
 from isomer.objects.tracked_object import FrameTime
 from isomer.spool import Spool
 

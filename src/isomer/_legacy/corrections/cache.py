@@ -11,13 +11,14 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from isomer._legacy.archive import create_archive, read_edits, read_objects, store_edits, store_objects
+from isomer._legacy.corrections.apply import apply_corrections
+from isomer._legacy.corrections.shot_frames import ShotReader
+from isomer._legacy.corrections.video_corrector import VideoCorrector
 from isomer.errors import InputError
-from isomer.objects.corrections import Correction, apply_corrections
-from isomer.objects.shot_frames import ShotReader
+from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import EditedMaps, MapSequence
-from isomer.objects.video_corrector import VideoCorrector
 from isomer.objects.video_objects import VideoObjects
-from isomer.results.archive import create_archive, read_edits, read_objects, store_edits, store_objects
 
 
 @dataclass(frozen=True)

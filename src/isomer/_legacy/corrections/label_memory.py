@@ -7,8 +7,8 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.change_model import Keys
 from isomer.media import LabelMap
-from isomer.objects.change_model import Keys
 
 _NEAREST = 4  # number of corrected frames, the nearest in time, with which a frame is compared
 _SHARPNESS = 40.0  # factor of the similarity before the softmax; with larger ones, fewer cells have a weight

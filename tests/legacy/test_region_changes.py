@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from isomer.objects.region_changes import remove_remainders, remove_whole_regions
+from isomer._legacy.corrections.region_changes import remove_remainders, remove_whole_regions
 
 LABELS = np.zeros((20, 40), np.uint8)  # objects are apart here, so their IDs do not matter
 

@@ -2,7 +2,7 @@
 
 `maps/00000.png` is the probability map of the first frame times 255, at the network's size. `objects/00000.png` has the
 object IDs of the first frame at the size of `isomer.objects.video_objects.tracking_size`. A project from the
-server may also have `corrected-*.zip`, see `isomer.results.corrected`.
+server may also have `corrected-*.zip`, see `isomer._legacy.corrections.cache`.
 """
 
 from __future__ import annotations

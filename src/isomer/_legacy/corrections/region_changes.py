@@ -8,9 +8,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.click_regions import find_regions
 from isomer.masks import Probability
 from isomer.media import LabelMap
-from isomer.objects.click_regions import find_regions
 
 # Mean change of the logits below which a region is removed: of another object, and of one that resembles the main one.
 _OTHER_REMOVAL, _MAIN_REMOVAL = -1.5, -1.7

@@ -1,0 +1,1 @@
+"""How corrections changed the masks of projects and jobs of format 1. Frozen: it only runs to migrate them."""

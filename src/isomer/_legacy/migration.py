@@ -1,0 +1,75 @@
+"""Turn the maps and the corrections of format 1 into `Results`."""
+
+from __future__ import annotations
+
+import shutil
+import zipfile
+import zlib
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from itertools import islice
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import numpy as np
+
+from isomer._legacy.archive import open_stored_maps
+from isomer._legacy.corrections.cache import CorrectionCache
+from isomer._legacy.corrections.shot_frames import ShotReader
+from isomer.errors import InputError, reason
+from isomer.files import atomic_path
+from isomer.flow.cuts import find_cuts
+from isomer.media import Frame
+from isomer.objects.corrections import Correction
+from isomer.objects.video_objects import VideoObjects
+from isomer.progress import Progress
+from isomer.results import Results
+from isomer.results.project import Project, default_project_path
+from isomer.results.results import check_sizes
+
+
+def migrate(
+    results: Results, frames: Iterable[Frame], cache: CorrectionCache, corrections: Sequence[Correction]
+) -> None:
+    """Fill empty results with the maps of a cache, and with one step per correction, so that each can be undone."""
+    for frame_time, values in zip(cache.objects.frame_times, cache.maps, strict=True):
+        results.append(frame_time, values)
+    results.set_objects(cache.objects, find_cuts(frames))
+    for count, correction in enumerate(corrections, start=1):
+        maps, objects = cache.apply(corrections[:count])
+        results.begin(correction)
+        for position, (values, labels) in enumerate(zip(maps, objects.labels, strict=True)):
+            if not (
+                np.array_equal(values, results.maps[position]) and np.array_equal(labels, results.labels[position])
+            ):
+                results.write(position, values, labels)
+        results.commit()
+
+
+def open_old_project(path: Path, project: Project, frames: Iterable[Frame], progress: bool = False) -> Results:
+    """Return the results of a project of format 1. Its files stay as they are; its cache keeps the migrated ones."""
+    zip_path, threshold = default_project_path(path), project.options.threshold
+    try:
+        archive = zipfile.ZipFile(zip_path)
+    except (OSError, zipfile.BadZipFile) as error:
+        raise InputError(f"{zip_path}: cannot be read ({reason(error)}); create the project again") from error
+    with archive, TemporaryDirectory(prefix="isomer-") as scratch:
+        check_sizes(archive)
+        checksum = zlib.crc32(str([project.sample, *(entry.CRC for entry in archive.infolist())]).encode())
+        cache_folder, name = path.with_suffix(".cache"), f"{checksum:08x}-{threshold}"
+        content = str([project.frame_times, project.objects, project.corrections])
+        migrated = cache_folder / f"format-2-{name}-{zlib.crc32(content.encode()):08x}.zip"
+        with suppress(InputError):  # missing or damaged
+            return Results.open(migrated)
+        for file in cache_folder.glob(f"{name}-*.zip"):
+            shutil.copyfile(file, Path(scratch, file.name))
+        maps, labels = (open_stored_maps(archive, kind, len(project.frame_times)) for kind in ("maps", "objects"))
+        objects = VideoObjects(project.objects, project.frame_times, labels)
+        reader = ShotReader(lambda positions: islice(frames, max(positions, default=-1) + 1))
+        results = Results(threshold=threshold)
+        with Progress(None, "key frame", shown=progress and bool(project.corrections)) as bar:
+            cache = CorrectionCache(Path(scratch, name), reader, maps, objects, threshold, bar.report, archive)
+            migrate(results, frames, cache, project.corrections)
+    with suppress(OSError, InputError), atomic_path(migrated) as temporary:  # the folder may be read-only
+        results.save(temporary)
+    return results

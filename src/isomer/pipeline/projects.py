@@ -1,0 +1,270 @@
+"""Open a project with its video, correct it, or create one from the masks of another tool."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import warnings
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
+from fractions import Fraction
+from itertools import count
+from pathlib import Path
+
+import numpy as np
+
+from isomer.errors import ArgumentError, InputError
+from isomer.files import FileTransaction, report_write_errors
+from isomer.media import Frame, FrameSource, open_frames
+from isomer.media.annotations.pairing import pair_with_video
+from isomer.media.annotations.source import open_masks
+from isomer.media.labels import resize_labels
+from isomer.media.reading.sampling import SampledFrames
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import FrameTime, objects_in
+from isomer.objects.video_objects import VideoObjects, tracking_size
+from isomer.option_group import get_options
+from isomer.options import SegmenterOptions, VideoOptions
+from isomer.pipeline.store import finish_tracking, identify_objects, open_session
+from isomer.results import Results
+from isomer.results.project import (
+    SUFFIX,
+    Project,
+    default_project_path,
+    is_same_video,
+    read_project,
+    save_project,
+    write_project_files,
+)
+from isomer.spool import Spool, probability_to_uint8
+
+# These options do not change the stored results: they choose the hardware, or edges, which are refined again.
+_CHANGEABLE = ("backend", "device", "batch", "ahead", "edges")
+_FIXED = (*(name for name in get_options(SegmenterOptions) if name not in _CHANGEABLE), "stride", "start", "end")
+
+
+@dataclass(frozen=True)
+class OpenProject:
+    """A project with the segmented frames of its video, and their results after all corrections."""
+
+    project: Project
+    frames: FrameSource
+    results: Results
+
+
+@contextmanager
+def open_project(
+    path: str | Path,
+    options: VideoOptions | None = None,
+    *,
+    video: Path | None = None,
+    image16: bool = False,
+    progress: bool = False,
+) -> Iterator[OpenProject]:
+    """Open a project. Corrections that were edited in its file are tracked, and their masks stored.
+
+    Args:
+        path: Path of the project file.
+        options: Options of the run, which cannot change those of the stored results.
+        video: Path of the video, in place of that in the file.
+        image16: Whether outputs need frames with more than 8 bits per channel.
+        progress: Whether to show the progress of tracking on standard error.
+
+    Raises:
+        InputError: A file is missing or invalid, the video is not that of the project, or an option would change the
+            stored results.
+    """
+    path, options = Path(path), options or VideoOptions()
+    project = read_project(path)
+    refuse_other_results(options, project, _FIXED)
+    frames = _open_video(video or path.parent / project.video, project, options, image16)
+    with _open_results(path, project, frames, progress) as stored:
+        if _count_common(stored, project) == len(project.corrections) == len(stored.corrections):
+            yield OpenProject(project, frames, stored)
+            return
+        with _apply(project, stored, frames, options, progress) as results:
+            # In a read-only folder they are tracked again the next time.
+            with suppress(InputError), FileTransaction() as transaction, report_write_errors(path):
+                results.save(transaction.file(default_project_path(path)))
+            yield OpenProject(project, frames, results)
+
+
+def add_corrections(
+    path: str | Path,
+    corrections: Sequence[Correction] = (),
+    *,
+    undo: bool = False,
+    options: VideoOptions | None = None,
+    progress: bool = False,
+) -> Project:
+    """Add corrections to a project, or undo the last one; track them, and store the masks.
+
+    Args:
+        path: Path of the project file.
+        corrections: Corrections to add.
+        undo: Whether to remove the last correction first.
+        options: Options of reading the video and of the hardware.
+        progress: Whether to show the progress of tracking on standard error.
+
+    Returns:
+        The changed project.
+
+    Raises:
+        InputError: There is no correction to undo, a frame is not in the project, or a file cannot be read or written.
+        ArgumentError: A correction has the ID of no object and not the next free one.
+    """
+    path, options = Path(path), options or VideoOptions()
+    before = read_project(path)
+    if undo and not before.corrections:
+        raise InputError(f"{path}: has no correction to undo")
+    kept = before.corrections[:-1] if undo else before.corrections
+    try:
+        project = before.with_corrections((*kept, *corrections))
+    except ValueError as error:
+        raise InputError(f"{path}: {error}") from None
+    frames = _open_video(path.parent / project.video, project, options)
+    with (
+        _open_results(path, before, frames, progress) as stored,
+        _apply(project, stored, frames, options, progress, new=len(kept)) as results,
+        FileTransaction() as transaction,
+    ):
+        stored.close()  # Windows replaces no open file
+        backup = _back_up(path, transaction) if before.format == 1 else None
+        write_project_files(path, project, results, transaction)
+    if backup:
+        warnings.warn(f"{path}: now has format 2; earlier versions of Isomer open {backup.name}", stacklevel=2)
+    return project
+
+
+def create_project_from_masks(
+    masks: str | Path,
+    video: str | Path,
+    out: str | Path,
+    options: VideoOptions,
+    fps: Fraction | float | str | None = None,
+) -> int:
+    """Create a project from masks in any format, such as those of another tool, and return the number of frames.
+
+    The masks are those of all frames or of an excerpt. Objects keep their IDs; masks without IDs get some.
+    """
+    source = open_frames(video, options.max_pixels, fps=fps)
+    with Results(threshold=options.threshold) as results, Spool(np.uint8) as labels:
+        with warnings.catch_warnings():
+            warnings.filterwarnings("ignore", ".*the others are left out")  # gaps are refused below
+            for frame in pair_with_video(open_masks(masks, source.fps, options.max_pixels), source, allow_gaps=True):
+                results.append(FrameTime(frame.index, frame.time), probability_to_uint8(frame.probability))
+                if frame.labels is not None:
+                    labels.append(resize_labels(frame.labels, tracking_size(frame)))
+        indices = [frame.index for frame in results.frame_times]
+        stride = indices[1] - indices[0] if len(indices) > 1 else 0
+        if not stride or indices != list(range(indices[0], indices[-1] + 1, stride)):
+            raise InputError(f"{masks}: a project needs masks of two or more frames without gaps; add the missing ones")
+        if len(indices) != source.count:
+            options = replace(options, stride=stride, start=indices[0], end=indices[-1])
+        identify_objects(SampledFrames(source, options.stride, options.start, options.end), results)
+        if len(labels) == len(results):
+            times = results.frame_times
+            results.set_objects(VideoObjects(objects_in(labels, times), times, labels), results.cuts)
+        save_project(Path(out), results, source, options)
+        return len(results)
+
+
+def refuse_other_results(options: VideoOptions, project: Project, names: Sequence[str]) -> None:
+    """Raise an error if an option of these names has neither its default nor the value of the project."""
+    values, defaults, stored = (group.as_dict(VideoOptions) for group in (options, VideoOptions(), project.options))
+    for name in names:
+        if values[name] not in (defaults[name], stored[name]):
+            raise ArgumentError(name, values[name], "cannot change in a project file; leave it out")
+
+
+class _ProjectFrames(SampledFrames):
+    """The frames of a project; reading all of them raises InputError unless the project has as many."""
+
+    def __init__(self, source: FrameSource, project: Project) -> None:
+        stored, self._expected = project.options, len(project.frame_times)
+        super().__init__(source, stored.stride, stored.start, stored.end)
+
+    def __iter__(self) -> Iterator[Frame]:
+        number = 0
+        for number, frame in enumerate(super().__iter__(), start=1):
+            if number <= self._expected:
+                yield frame
+        if number != self._expected:
+            raise InputError(
+                f"{self.path}: has {number} frames, but its project has {self._expected}; restore the original file or "
+                "create the project again"
+            )
+
+
+def _open_video(video: Path, project: Project, options: VideoOptions, image16: bool = False) -> FrameSource:
+    fps = options.fps or project.options.fps
+    source = open_frames(video, options.max_pixels, fps=fps, audio=options.audio, deep=image16)
+    if source.size != project.size or not is_same_video(video, project.sample):
+        raise InputError(f"{video}: not the video of this project; restore the original file")
+    frames = _ProjectFrames(source, project)
+    first = project.frame_times[0].index
+    if project.options.start is not None and next(SampledFrames.__iter__(frames)).index != first:
+        # Earlier versions left out the frame that is shown at the time of the start.
+        return _ProjectFrames(source, replace(project, options=replace(project.options, start=first)))
+    return frames
+
+
+def _open_results(path: Path, project: Project, frames: FrameSource, progress: bool) -> Results:
+    if project.format == 1:
+        from isomer._legacy.migration import open_old_project  # few runs need its thirty modules
+
+        return open_old_project(path, project, frames, progress)
+    results = Results.open(default_project_path(path))
+    if not results.has_objects or tuple(results.frame_times) != project.frame_times:
+        results.close()
+        raise InputError(f"{default_project_path(path)}: has other frames than {path.name}; restore the original files")
+    return results
+
+
+def _count_common(results: Results, project: Project) -> int:
+    """Return the number of the first corrections of a project that have their steps in the results."""
+    stored, listed = ([json.dumps(c.to_dict()) for c in owner.corrections] for owner in (results, project))
+    return next(n for n in count() if n == len(stored) or stored[n : n + 1] != listed[n : n + 1])
+
+
+def _apply(
+    project: Project,
+    stored: Results,
+    frames: FrameSource,
+    options: VideoOptions,
+    progress: bool,
+    new: int | None = None,
+) -> Results:
+    """Return a copy of results with the corrections of a project; the IDs of those from `new` on are checked."""
+    common = _count_common(stored, project)
+    results = stored.at_step(common).copy()
+    with open_session(frames, results, options) as session:
+        for number, correction in enumerate(project.corrections[common:], start=common):
+            if new is not None and number >= new:
+                _check_object_id(correction.object_id, results)
+            finish_tracking(session, progress)  # each step is whole, so undoing a later one needs no network
+            session.add(correction)
+        finish_tracking(session, progress)
+    return results
+
+
+def _check_object_id(object_id: int | None, results: Results) -> None:
+    """Raise an error unless an object has had the ID or it is the next free one, that of a new object."""
+    ids = {obj.id for step in results.steps for obj in step.objects}
+    ids |= {correction.object_id for correction in results.corrections if correction.object_id}
+    last = max(ids, default=0)
+    if object_id not in {None, *ids, last + 1}:
+        known = f"use 1 to {last}, or {last + 1} to add one" if last else "use 1 to add one"
+        raise ArgumentError("object", object_id, f"no such object; {known}")
+
+
+def _back_up(path: Path, transaction: FileTransaction) -> Path:
+    """Copy both files of a project of format 1 to a free name, and return that of the project file."""
+    stem = path.name.removesuffix(SUFFIX)
+    names = (path.with_name(f"{stem}.format-1{f'-{n}' * (n > 1)}{SUFFIX}") for n in count(1))
+    backup = next(name for name in names if not (name.exists() or default_project_path(name).exists()))
+    with report_write_errors(backup):
+        shutil.copyfile(path, transaction.file(backup))
+        shutil.copyfile(default_project_path(path), transaction.file(default_project_path(backup)))
+    return backup

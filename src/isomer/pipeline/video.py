@@ -1,0 +1,176 @@
+"""Segment a video and write masks, overlays, cutouts and other outputs."""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from isomer.errors import ArgumentError
+from isomer.flow import FlowEstimator
+from isomer.media import FrameSource, find_format, open_frames, output_paths
+from isomer.media.reading.sampling import SampledFrames
+from isomer.media.writing.formats import warn_unused_options
+from isomer.object_selector import format_point, parse_point, to_fractions
+from isomer.objects.video_objects import position_of
+from isomer.option_group import document_options
+from isomer.options import SegmenterOptions, VideoOptions
+from isomer.pipeline.outputs import SegmentedFrames, choose_formats, read_results, segment_frames, write_outputs
+from isomer.pipeline.projects import open_project
+from isomer.pipeline.store import create_results, finish_tracking, open_session
+from isomer.progress import Progress
+from isomer.results import Results
+from isomer.results.project import is_project
+from isomer.segment import Segmenter
+from isomer.segment.pass_progress import FramesWithProgress
+
+if TYPE_CHECKING:
+    from isomer.model.network import Isomer
+    from isomer.runtime import Backend
+
+_log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True)
+class Summary:
+    """Result of `segment_video`.
+
+    Attributes:
+        outputs: Files and folders written, in the order of `formats`.
+        frames: Number of segmented frames.
+        seconds: Time that the call took.
+    """
+
+    outputs: tuple[Path, ...]
+    frames: int
+    seconds: float
+
+
+@document_options(VideoOptions)
+def segment_video(  # noqa: D417 (`document_options` adds the options)
+    video: str | Path,
+    output: str | Path | None = None,
+    *,
+    formats: Sequence[str] = VideoOptions.formats,
+    quality: str = VideoOptions.quality,
+    model: str | Path | Isomer | None = VideoOptions.model,
+    size: int | None = VideoOptions.size,
+    backend: str | Backend = VideoOptions.backend,
+    device: str = VideoOptions.device,
+    flow: str | FlowEstimator | None = VideoOptions.flow,
+    max_step: int = VideoOptions.max_step,
+    key_interval: int | None = VideoOptions.key_interval,
+    views: int | None = VideoOptions.views,
+    smoothing: float | None = VideoOptions.smoothing,
+    passes: int | None = VideoOptions.passes,
+    detail: int | None = VideoOptions.detail,
+    precision: str | None = VideoOptions.precision,
+    edges: str = VideoOptions.edges,
+    crop: str | Sequence[int] | None = VideoOptions.crop,
+    batch: int = VideoOptions.batch,
+    ahead: int = VideoOptions.ahead,
+    threshold: float = VideoOptions.threshold,
+    fill_holes: bool = VideoOptions.fill_holes,
+    min_area: int = VideoOptions.min_area,
+    grow: int = VideoOptions.grow,
+    shrink: int = VideoOptions.shrink,
+    feather: float = VideoOptions.feather,
+    stride: int = VideoOptions.stride,
+    objects: bool = VideoOptions.objects,
+    keep: Sequence[str | int] = VideoOptions.keep,
+    drop: Sequence[str | int] = VideoOptions.drop,
+    background: str | Path = VideoOptions.background,
+    fit: str = VideoOptions.fit,
+    premultiplied: bool = VideoOptions.premultiplied,
+    audio: bool = VideoOptions.audio,
+    max_pixels: int = VideoOptions.max_pixels,
+    start: str | int | None = VideoOptions.start,
+    end: str | int | None = VideoOptions.end,
+    fps: str | float | None = VideoOptions.fps,
+    at: str | tuple[float, float, int | float | str] | None = None,
+    progress: bool = False,
+) -> Summary:
+    """Segment the main object of a video and write an overlay, masks or other outputs.
+
+    Args:
+        video: Video file, folder of images or project file. A project file has results, so the network does not run.
+        output: File or folder to write; by default next to the video. Several formats need a folder. Without `formats`,
+            its suffix and `background` choose the format.
+        options: see `isomer.options.VideoOptions`, a keyword each.
+        at: Point on the object with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`, to segment this object
+            instead of the main one. Whole numbers are pixels and a frame index; others are fractions and seconds.
+        progress: Whether to show a progress bar on standard error.
+
+    Raises:
+        InputError: The video, the output or an option is invalid; no output is written.
+    """
+    started, formats = time.perf_counter(), choose_formats(formats, output, background)
+    keep, drop = (list(map(format_point, names)) if isinstance(names, list) else names for names in (keep, drop))
+    options = VideoOptions.from_dict(locals())
+    if not isinstance(video, (str, Path)):
+        raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")
+    if at and is_project(video):
+        raise ArgumentError("at", at, "not for project files; use isomer correct --add")
+    if at and (keep or drop or crop):
+        raise ArgumentError("at", at, "cannot be combined with keep, drop or crop; leave them out")
+    output_formats = [find_format(name) for name in dict.fromkeys(formats)]
+    warn_unused_options(options, output_formats)
+    image16 = any(form.needs_image16 for form in output_formats)
+    with ExitStack() as stack:
+        results: Results | None = None
+        if is_project(video):
+            opened = stack.enter_context(open_project(video, options, image16=image16, progress=progress))
+            frames, results, options = opened.frames, opened.results, opened.project.completed(options)
+        else:
+            source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
+            _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
+            frames = SampledFrames(source, stride, start, end)
+        keep, drop = (_in_fractions(name, getattr(options, name), frames) for name in ("keep", "drop"))
+        options = replace(options, keep=keep, drop=drop)
+        paths = output_paths(frames, output, output_formats)
+        if at:
+            segmented = _segment_at(frames, str(format_point(at)), options, progress)
+        else:
+            segmented = _segment(frames, results, options, progress)
+        count = write_outputs(frames, segmented, zip(output_formats, paths, strict=True), options)
+    return Summary(paths, count, time.perf_counter() - started)
+
+
+def _segment(frames: FrameSource, results: Results | None, options: VideoOptions, progress: bool) -> SegmentedFrames:
+    """Yield the frames of stored results, or of the network if there are none."""
+    segmenter = Segmenter(**options.as_dict(SegmenterOptions)) if results is None else None
+    with Progress(frames.count, "frame", shown=progress) as bar:
+        if segmenter:
+            counted = FramesWithProgress(frames, options.preset_values.passes, progress)
+            yield from segment_frames(segmenter, counted, options, bar.step)
+        elif results is not None:
+            yield from read_results(frames, results, options, bar.step)
+
+
+def _segment_at(frames: FrameSource, text: str, options: VideoOptions, progress: bool) -> SegmentedFrames:
+    """Yield the frames with the one object at a point."""
+    try:
+        point = parse_point(text).in_fractions(frames.size)
+    except ValueError as error:
+        raise ArgumentError("at", text, str(error)) from None
+    with create_results(frames, options, progress) as results:
+        try:
+            index = results.frame_times[position_of(results.frame_times, point.time)].index
+        except ValueError as error:
+            raise ArgumentError("at", text, str(error)) from None
+        with open_session(frames, results, options) as session:
+            if not (object_id := session.select(index, point.x, point.y)):
+                raise ArgumentError("at", text, f"no object at this point of frame {index}; choose another")
+            finish_tracking(session, progress)
+        yield from _segment(frames, results, replace(options, keep=(object_id,)), progress)
+
+
+def _in_fractions(name: str, selectors: Sequence[str | int], frames: FrameSource) -> Sequence[str | int]:
+    try:
+        return tuple(to_fractions(selector, frames.size) for selector in selectors)
+    except ValueError as error:
+        raise ArgumentError(name, " ".join(map(str, selectors)), str(error)) from None
