@@ -52,6 +52,10 @@ class SceneSampler:
         """Create a scene of a size (width, height), which depends only on the state of the random number generator."""
         return _SceneBuilder(self, rng, size).build()
 
+    def still(self, rng: np.random.Generator, size: tuple[int, int]) -> Scene:
+        """Create a scene of a whole photograph, in which the object rests or moves only a part of itself."""
+        return _SceneBuilder(self, rng, size).build_still()
+
 
 class _SceneBuilder:
     """Creates one scene."""
@@ -74,6 +78,37 @@ class _SceneBuilder:
         if rng.random() < 0.25:
             layers.append(self.occluder())
         return Scene(layers, self.camera, self.size, tuple(self.sources))
+
+    def build_still(self) -> Scene:
+        rng, cutout = self.rng, self.cutout()
+        placement = self.cover_around(cutout)
+        deformations = [self.gesture(cutout, placement)] if rng.random() < 0.6 else []
+        parallax = rng.uniform(0.5, 1.8) if rng.random() < 0.5 else 1.0
+        layers = [
+            Layer(cutout.image, None, placement),
+            Layer(cutout.image, cutout.mask, placement, parallax=parallax, deformations=deformations, primary=True),
+        ]
+        camera = self.camera if rng.random() < 0.5 else Motion(self.center)
+        return Scene(layers, camera, self.size, tuple(self.sources))
+
+    def cover_around(self, cutout: Cutout) -> Matrix:
+        """Return a placement in which a photograph covers the frame, often so large that the frame cuts its object."""
+        rng, size, sides = self.rng, np.array(self.size), np.array(cutout.mask.shape[::-1])
+        scale = (size / sides).max() * np.exp(rng.uniform(0, 0.7 if rng.random() < 0.4 else 0.2))
+        x, y, w, h = cutout.box
+        reach = (size - 1) / 2 / scale
+        focus = np.clip((x + w * rng.uniform(0.3, 0.7), y + h * rng.uniform(0.2, 0.6)), reach, sides - 1 - reach)
+        return similarity(0.0, scale, (focus[0], focus[1]), self.center, mirror=rng.random() < 0.5)
+
+    def gesture(self, cutout: Cutout, placement: Matrix) -> Displacement:
+        """Return the motion of one part of an object, such as a hand or a head."""
+        rng, (x, y, w, h) = self.rng, cutout.box
+        center = placement @ (x + w * rng.random(), y + h * rng.random(), 1)
+        radius = min(self.size) * rng.uniform(0.08, 0.35)
+        rows, columns = np.ogrid[: self.size[1], : self.size[0]]
+        weight = np.exp(-(((columns - center[0]) ** 2 + (rows - center[1]) ** 2) ** 2) / radius**4)
+        field = np.asarray(weight[..., None] * rng.normal(0, self.speed(0.012), 2), np.float32)
+        return bend(field, 0.0, 1.0)
 
     def camera_motion(self) -> Motion:
         if self.rng.random() < 0.15:

@@ -7,23 +7,36 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import Flow
-from isomer.synthetic.motion import Matrix, similarity
+from isomer.synthetic.motion import Matrix, Point, similarity
 from isomer.synthetic.scene import Image
 
 
-def random_crop(rng: np.random.Generator, source: tuple[int, int], size: tuple[int, int]) -> Matrix:
-    """Return the transform of a random crop of a frame to another size, (width, height) each, float64 [3, 3]."""
+def random_crop(
+    rng: np.random.Generator, source: tuple[int, int], size: tuple[int, int], focus: Point | None = None
+) -> Matrix:
+    """Return the transform of a random crop of a frame to another size, (width, height) each, float64 [3, 3].
+
+    The center of the crop is as near as possible to `focus`, (x, y) in pixels of the frame, if that is given.
+    """
     angle = rng.normal(0, 0.08) if rng.random() < 0.5 else 0.0
     cosine, sine = abs(np.cos(angle)), abs(np.sin(angle))
     box = (size[0] * cosine + size[1] * sine, size[0] * sine + size[1] * cosine)  # around the rotated crop
     # The smallest scale at which the box fits into the frame, enlarged up to 1.8 times.
     scale = max(box[0] / source[0], box[1] / source[1]) * np.exp(rng.uniform(0, 0.6))
-    center = tuple(
-        length / 2 + (rng.random() - 0.5) * (length - side / scale) - 0.5
-        for length, side in zip(source, box, strict=True)
-    )
+    middle, room = np.divide(source, 2), source - np.divide(box, scale)
+    offset = (rng.random(2) - 0.5) * room if focus is None else np.clip(focus - middle, -room / 2, room / 2)
+    center = middle + offset - 0.5
     target = ((size[0] - 1) / 2, (size[1] - 1) / 2)
     return similarity(angle, scale, (center[0], center[1]), target, mirror=rng.random() < 0.5)
+
+
+def random_object_point(rng: np.random.Generator, mask: NDArray[np.uint8]) -> Point | None:
+    """Return (x, y) of a random pixel of the object in a mask, uint8 [H, W]; None if it has no object."""
+    pixels = np.flatnonzero(mask == 255)
+    if not pixels.size:
+        return None
+    y, x = divmod(int(rng.choice(pixels)), mask.shape[1])
+    return x, y
 
 
 def warp_image(

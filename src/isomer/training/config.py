@@ -78,7 +78,10 @@ class DataConfig(_Section):
     sizes: Annotated[tuple[SideLength, ...], Field(min_length=1)] = (224,)
     finish_sizes: tuple[SideLength, ...] = ()  # sizes while the learning rate of a trapezoid decays; `sizes` by default
     wide: Fraction = 0.0  # fraction of the steps whose samples are 16:9 instead of square, with about as many pixels
+    tall: Fraction = 0.0  # fraction of the steps whose samples are 9:16
     real: Fraction = 0.15  # fraction of samples from real videos
+    close: Fraction = 0.0  # fraction of the real samples that are cropped around a point of the object
+    still: Fraction = 0.0  # fraction of the synthetic samples that show a whole photograph with its object at rest
     max_step: Positive = 1  # largest temporal step between the frames of a real pair
     drop_motion: Fraction = 0.06  # fraction of samples whose flow image shows no motion
     motion_from_frame: Fraction = 0.06  # fraction of samples whose flow image is the frame itself, to learn shapes
@@ -99,6 +102,8 @@ class DataConfig(_Section):
     def _check_fractions(self) -> DataConfig:
         if self.drop_motion + self.motion_from_frame + self.drop_appearance > 1:
             raise ValueError("drop_motion, motion_from_frame and drop_appearance are more than 1 together")
+        if self.wide + self.tall > 1:
+            raise ValueError("wide and tall are more than 1 together")
         return self
 
     @model_validator(mode="after")

@@ -23,10 +23,10 @@ from isomer.media.images.resize import network_size
 from isomer.synthetic.motion import Motion
 from isomer.synthetic.scene import Image
 from isomer.synthetic.scene_sampler import SceneSampler
-from isomer.training.augmentation import degrade, random_crop, warp_flow, warp_image
+from isomer.training.augmentation import degrade, random_crop, random_object_point, warp_flow, warp_image
 from isomer.training.config import TrainConfig
 
-_STRIDE = 32  # the sides of wide samples are multiples of the encoders' largest stride
+_STRIDE = 32  # the sides of wide and tall samples are multiples of the encoders' largest stride
 _ATTEMPTS = 10  # maximum number of unreadable images in a row
 
 # Two frames, the mask of the first, the exact or stored flow if it is to be used, and the files.
@@ -125,7 +125,10 @@ class TrainingSamples(Dataset[_Sample]):
         is_finish = bool(data.finish_sizes) and step >= self._config.optimizer.steps_before_decay
         sizes = data.finish_sizes if is_finish else data.sizes
         size = sizes[int(rng.integers(len(sizes)))]
-        return network_size(16, 9, size, _STRIDE) if rng.random() < data.wide else (size, size)
+        draw = rng.random()
+        if draw < data.wide:
+            return network_size(16, 9, size, _STRIDE)
+        return network_size(9, 16, size, _STRIDE) if draw < data.wide + data.tall else (size, size)
 
     def _create(
         self, rng: np.random.Generator, size: tuple[int, int]
@@ -149,7 +152,7 @@ class TrainingSamples(Dataset[_Sample]):
     def _create_synthetic_pair(self, rng: np.random.Generator, size: tuple[int, int]) -> _Pair:
         """Render two frames of a synthetic scene."""
         assert self.scenes is not None
-        scene = self.scenes(rng, size)
+        scene = self.scenes.still(rng, size) if _happens(rng, self._config.data.still) else self.scenes(rng, size)
         first, mask = scene.render(0)
         flow = scene.flow(0, 1) if self._config.data.exact_flow else None
         return first, scene.render(1)[0], mask, flow, scene.sources
@@ -165,7 +168,8 @@ class TrainingSamples(Dataset[_Sample]):
             raise InputError(f"{first_path}: differs in size from the next frame or its mask; replace it")
 
         height, width = mask.shape
-        crop = random_crop(rng, (width, height), size)
+        focus = random_object_point(rng, mask) if _happens(rng, self._config.data.close) else None
+        crop = random_crop(rng, (width, height), size, focus)
         center = (size[0] / 2, size[1] / 2)
         camera = Motion(center)
         if rng.random() < 0.6:
@@ -183,6 +187,11 @@ class TrainingSamples(Dataset[_Sample]):
             flow,
             (str(first_path), str(second_path)),
         )
+
+
+def _happens(rng: np.random.Generator, probability: float) -> bool:
+    """Draw no number for a probability of 0, so that runs whose config lacks its key resume with the same samples."""
+    return probability > 0 and rng.random() < probability
 
 
 @cache

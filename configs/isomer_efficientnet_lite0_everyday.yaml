@@ -1,0 +1,55 @@
+# Teaches the default network what people bring: people near the camera, pets and things at rest, portrait frames.
+#   python -m isomer.recipes.label_clips data/clips data/video/clips   # look at its sheet, and exclude what is wrong
+#   isomer train configs/isomer_efficientnet_lite0_everyday.yaml data.root=data model.init=before.safetensors
+#   python benchmarks/average.py before.safetensors runs/isomer_efficientnet_lite0_everyday/last.safetensors -o mean.safetensors
+output: runs/isomer_efficientnet_lite0_everyday
+log_every: 10
+save_every: 50
+model:
+  encoder: efficientnet_lite0
+  init: isomer_efficientnet_lite0
+  freeze: [stem, blocks.0, blocks.1, blocks.2]
+data:
+  root: data
+  cutouts:
+    - {path: static/duts, weight: 0.7}
+    - {path: static/humans, weight: 0.1}
+    - {path: static/pets, weight: 0.08}
+    - {path: static/ccp, weight: 0.05}
+    - {path: static/horses, weight: 0.04}
+    - {path: static/animals4, weight: 0.03}
+  backgrounds: [backgrounds/bsds500/images]
+  videos:  # weights are those of a sequence: 24 of davis-train, 260 clips
+    - {path: video/davis-train, weight: 8, exclude:
+        [bmx-bumps, breakdance-flare, dance-jump, horsejump-low, mallard-water, scooter-gray]}
+    - path: video/clips  # model-labelled
+      exclude:  # their labels are wrong
+        [animal_butterfly, animal_cubs, animal_kittens, animal_penguins, near_blonde-outdoors, near_couple-sofa,
+         near_glasses, near_head-pale, near_head-warm, near_laptop, near_laundry, near_office-suit, near_old-hat,
+         near_selfie-mouth, near_two-women, near_webcam-home, near_white-wall, person_line-dance, thing_balloon,
+         thing_berries, thing_champagne, thing_charger, thing_chess, thing_chopping, thing_daffodil, thing_espresso,
+         thing_lathe, thing_lucky-cat, thing_lure, thing_marigold, thing_mortar, thing_mug, thing_phones,
+         thing_plant-window, thing_poppies, thing_red-box, thing_rice, thing_skull, thing_smoke-hand, thing_soup,
+         thing_stapler, thing_statue-back, thing_statue, thing_sunglasses, thing_wine, thing_wok, vehicle_yacht]
+  sizes: [224, 224, 256]
+  finish_sizes: [288, 320]
+  wide: 0.45
+  tall: 0.25
+  real: 0.66
+  close: 0.6
+  still: 0.7  # the other scenes have things at rest beside the moving object, so that bystanders stay out
+  max_step: 4
+  drop_motion: 0.04
+  motion_from_frame: 0.0
+  drop_appearance: 0.02
+  workers: 0
+optimizer:
+  steps: 2000
+  batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
+  learning_rate: 3e-4
+  encoder_learning_rate: 1e-4
+  warmup: 30
+  schedule: trapezoid
+  decay: 100
+loss:
+  boundary: 1.0
