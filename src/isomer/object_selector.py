@@ -17,6 +17,23 @@ class FrameReference:
 
     value: float  # time in seconds, or index of the frame
     is_index: bool  # whether `value` is an index
+    timecode: str | None = None  # if the frame was given as one; `resolve` then computes its index
+
+    def resolve(self, fps: float, first_timecode: str | None = None) -> FrameReference:
+        """Return a timecode as an index, counted from the video's first timecode unless it is before that.
+
+        Raises:
+            ValueError: No frame has this timecode at this frame rate.
+        """
+        if self.timecode is None:
+            return self
+        if int(self.timecode[-2:]) >= round(fps):
+            raise ValueError(f"at {fps:.5g} frames/s a timecode must end with 00 to {round(fps) - 1:02d}")
+        timecode = self.timecode
+        if first_timecode and ";" in first_timecode:  # people type colons for drop frame too
+            timecode = f"{timecode[:-3]};{timecode[-2:]}"
+        number, first = (count_frames(text, fps) for text in (timecode, first_timecode or "0:0:0:0"))
+        return FrameReference(number - first if number >= first else number, is_index=True)
 
 
 @dataclass(frozen=True)
@@ -100,12 +117,27 @@ def to_fractions(selector: str | int, size: tuple[int, int]) -> str | int:
     return f"{point.x},{point.y}@{str(selector).rpartition('@')[2]}"
 
 
+def count_frames(timecode: str, fps: float) -> int:
+    """Return the number of frames from 00:00:00:00 to a timecode.
+
+    With `;` before the frames (drop frame), every minute but each tenth lacks the numbers of its first frames.
+    """
+    rate = round(fps)
+    hours, minutes, seconds, frames = map(int, re.split("[:;.]", timecode))
+    skipped = rate // 15 if ";" in timecode else 0
+    minutes += 60 * hours
+    return (60 * minutes + seconds) * rate + frames - skipped * (minutes - minutes // 10)
+
+
 def parse_time(text: str) -> FrameReference:
-    """Parse a time such as `3.2s` or `1:05`, or a frame index.
+    """Parse a time such as `3.2s`, `3,2s` or `1:05`, a timecode such as `00:00:03:05`, or a frame index.
 
     Raises:
         ValueError: The text is neither; the message says what is wrong.
     """
+    if re.fullmatch(r"\d\d?([:;][0-5]\d){2}[:;]\d\d", text):
+        return FrameReference(0, is_index=True, timecode=text)
+    text = text.replace(",", ".")
     if re.fullmatch(r"(\d+:)?\d+:\d+(\.\d*)?", text):
         seconds = 0.0
         for part in text.split(":"):

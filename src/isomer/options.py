@@ -37,11 +37,14 @@ def parse_fps(text: str) -> Fraction:
         ValueError: The text is no positive number; the message says what it must be.
     """
     try:
-        fps = Fraction(text)
-    except (ValueError, ZeroDivisionError):
+        # A float, such as 29.97002997002997, stands for a small fraction; formats store no others.
+        fps = Fraction(text if "/" in text else float(text.replace(",", "."))).limit_denominator(10_000)
+    except (ValueError, OverflowError, ZeroDivisionError):
         fps = Fraction(0)
     if fps <= 0:
         raise ValueError("must be a number above 0, such as 25 or 30000/1001")
+    if not Fraction(1, 1000) <= fps <= 100_000:
+        raise ValueError("must be 0.001 to 100000")
     return fps
 
 

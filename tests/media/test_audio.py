@@ -264,7 +264,8 @@ def test_only_the_default_audio_track_is_kept(tmp_path: Path) -> None:
     video = write_video(
         tmp_path / "clip.mkv", [0.4], frame_times(0.04), layouts=["stereo", "mono", "stereo"], default=1
     )
-    path = write(video, ".mp4")
+    with pytest.warns(UserWarning, match="only audio track 2 of 3"):
+        path = write(video, ".mp4")
     with av.open(str(path)) as file:
         assert [track.layout.name for track in file.streams.audio] == ["mono"]
     assert_in_sync(path, [0.4])

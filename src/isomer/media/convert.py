@@ -11,7 +11,7 @@ from typing import Any
 
 from isomer.errors import InputError
 from isomer.media.annotations.mask_sequences import ImageMasks
-from isomer.media.annotations.pairing import pair_with_video
+from isomer.media.annotations.pairing import pair_with_video, trim_to_masks
 from isomer.media.annotations.source import open_masks
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.formats import find_format, open_outputs, output_paths, warn_unused_options
@@ -119,7 +119,7 @@ def convert_masks(
     opened_video = None if video is None else open_frames(video, max_pixels, fps=rate, audio=audio, deep=image16)
     if opened_video is None and isinstance(opened_masks, ImageMasks):
         opened_masks.warn_of_clips()
-    source = opened_video or opened_masks
+    source = trim_to_masks(opened_masks, opened_video) if opened_video else opened_masks
     paths = output_paths(source, output, outputs)
     for path in paths:
         if path.resolve() == Path(masks).resolve():

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, Protocol, cast
+from typing import Any, NamedTuple, Protocol, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -43,11 +43,19 @@ class Frame:
     load_image16: Callable[[], Image16] | None = field(default=None, repr=False)
 
 
+class Presentation(NamedTuple):
+    """How players are to show the frames of a video."""
+
+    field_order: str | None = None  # "tff" or "bff": top or bottom field first; None if frames are not interlaced
+    projection: str | None = None  # such as "360 degrees" or "stereo 3D"; None for one flat image
+
+
 class Source(Protocol):
     """Properties of a sequence of frames that are known before the first is read.
 
     A source may also have `pixel_aspect`, the width of its pixels divided by their height, a Fraction; `audio`, an
-    `AudioSource`; `tags`, the color space of `Frame.load_image16`; and `timecode`, that of its first frame.
+    `AudioSource`; `tags`, the color space of `Frame.load_image16`; `timecode`, that of its first frame; and
+    `presentation`.
     """
 
     path: Path  # path of the file or folder
@@ -100,6 +108,11 @@ def get_source_color_space(source: object) -> ColorSpace:
 def get_timecode(source: object) -> str | None:
     """Return the timecode of the first frame of a source, such as 01:02:03:04, or None if it has none."""
     return cast("str | None", getattr(source, "timecode", None))
+
+
+def get_presentation(source: object) -> Presentation:
+    """Return how players are to show the frames of a source."""
+    return cast("Presentation", getattr(source, "presentation", Presentation()))
 
 
 def display_size(source: Source) -> tuple[int, int]:

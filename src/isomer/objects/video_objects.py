@@ -121,9 +121,16 @@ class VideoObjects:
 
 def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
     """Return the position of the frame that is nearest to a time."""
+    first, last = frame_times[0], frame_times[-1]
+    if last.time > first.time:
+        time = time.resolve((last.index - first.index) / (last.time - first.time))
+    # 0 is the first frame also on the clock of an excerpt's outputs; a start time may lie just before that frame.
+    if 0 < time.value < (first.index if time.is_index else first.time - 0.05):
+        raise ValueError(
+            f"before the first frame, {first.index}, at {first.time:.2f} s; times count from the video's start"
+        )
     values = [frame.index if time.is_index else frame.time for frame in frame_times]
     if time.value > values[-1] + _MAX_DELAY:
-        last = frame_times[-1]
         raise ValueError(f"after the last frame, {last.index}, at {last.time:.2f} s")
     if time.value < values[0] - (values[-1] - values[0]) / max(len(values) - 1, 1) / 2:
         first = frame_times[0]

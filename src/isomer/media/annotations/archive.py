@@ -12,7 +12,7 @@ from isomer.media.annotations.drawn_masks import frame_name
 from isomer.media.images.files import IMAGE_SUFFIXES, read_bytes
 from isomer.media.reading.folder import natural_order
 
-_MAX_BYTES = 1 << 28  # largest file that is read from a zip or a folder of several kinds of files
+_MAX_BYTES = 1 << 28  # of a file in a zip or a folder of several kinds of files, and of all its documents together
 DOCUMENT_SUFFIXES = frozenset({".json", ".xml"})
 _ANNOTATION_KEYS = (b"<annotations", b'"annotations"', b'"predictions"')
 """Parts of a document from which it holds annotations, not settings."""
@@ -41,7 +41,11 @@ class MaskArchive:
 
     def read_document(self) -> bytes | None:
         """Return the annotation file of the zip, or None if it has none."""
-        contents = {name: self._read(name) for name in self._sizes if _suffix(name) in DOCUMENT_SUFFIXES}
+        sizes = {name: size for name, size in self._sizes.items() if _suffix(name) in DOCUMENT_SUFFIXES}
+        if len(sizes) > 1 and sum(sizes.values()) > _MAX_BYTES:
+            problem = f"its JSON and XML files are larger than {_MAX_BYTES >> 20} MiB together"
+            raise InputError(f"{self.path}: {problem}; give the annotation file alone")
+        contents = {name: self._read(name) for name in sizes}
         annotations = [name for name, content in contents.items() if any(key in content for key in _ANNOTATION_KEYS)]
         if len(annotations) > 1:
             names = brief(", ".join(annotations))

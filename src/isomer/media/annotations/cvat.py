@@ -29,6 +29,8 @@ from isomer.media.annotations.rle import encode_rle
 from isomer.media.writing.frame_writer import as_text
 
 _MAX_FRAMES = 1 << 20  # frames that a small file may ask for
+_MAX_SHAPES = 1 << 24  # tracks times the frames in which they are visible
+_NOT_XML = re.compile("[\x00-\x1f\ufffe\uffff]")  # characters that XML 1.0 cannot hold, even escaped
 
 
 def read_cvat(root: Element) -> Annotations:
@@ -42,10 +44,11 @@ def read_cvat(root: Element) -> Annotations:
     tracks = list(root.iter("track"))
     if not tracks:
         raise ValueError("no tracks and no images")
-    object_ids = assign_object_ids(sorted(int(track.attrib["id"]) for track in tracks))
     shapes_of = {track: sorted(track, key=_frame_number) for track in tracks}
     numbers = _frame_numbers(root, [_frame_number(shape) for shapes in shapes_of.values() for shape in shapes])
-    objects: list[list[tuple[int, Segmentation]]] = [[] for _ in numbers]
+    track_ids = _read_track_ids(shapes_of, numbers)
+    object_ids = assign_object_ids(sorted(track_ids.values()))
+    spans: list[tuple[slice, tuple[int, Segmentation]]] = []
     ignored: Counter[str] = Counter()
     for track, shapes in shapes_of.items():
         starts = [bisect_left(numbers, _frame_number(shape)) for shape in shapes]
@@ -56,9 +59,29 @@ def read_cvat(root: Element) -> Annotations:
             if segmentation is None:
                 ignored[shape.tag] += 1
                 continue
-            for frame_objects in objects[start:end]:
-                frame_objects.append((object_ids[int(track.attrib["id"])], segmentation))
+            spans.append((slice(start, end), (object_ids[track_ids[track]], segmentation)))
+    if sum(span.stop - span.start for span, _ in spans) > _MAX_SHAPES:
+        raise ValueError(f"more than {_MAX_SHAPES} tracks times frames")
+    objects: list[list[tuple[int, Segmentation]]] = [[] for _ in numbers]
+    for span, obj in spans:
+        for frame_objects in objects[span]:
+            frame_objects.append(obj)
     return Annotations(size, [f"{number:05d}" for number in numbers], objects, ignored)
+
+
+def _read_track_ids(shapes_of: dict[Element, list[Element]], numbers: range) -> dict[Element, int]:
+    """Return the ID of each track. CVAT exports each single shape as a track of one frame: these share one ID."""
+    track_ids = {track: int(track.attrib["id"]) for track in shapes_of}
+    singles: dict[Element, int] = {}
+    for track, shapes in shapes_of.items():
+        if shapes and all(shape.get("outside") == "1" for shape in shapes[1:]):
+            start, end, *_ = *(bisect_left(numbers, _frame_number(shape)) for shape in shapes), len(numbers)
+            if end - start == 1:
+                singles[track] = start
+    if len(set(singles.values())) < 3:  # so few may be objects that appear briefly
+        return track_ids
+    shared_id = 1 if len(singles) == len(track_ids) else min(track_ids[track] for track in singles)
+    return track_ids | dict.fromkeys(singles, shared_id)
 
 
 def _read_images(root: Element) -> Annotations:
@@ -154,7 +177,8 @@ class CVATWriter(AnnotationWriter):
     def _parts(self) -> Iterator[str]:
         width, height = self._source.size
         yield '<?xml version="1.0" encoding="utf-8"?>\n<annotations>\n<version>1.1</version>\n<meta>\n<task>\n'
-        yield f"<name>{escape(as_text(self._source.path.name))}</name>\n<size>{self._frame_count}</size>\n"
+        name = escape(_NOT_XML.sub("?", as_text(self._source.path.name)))
+        yield f"<name>{name}</name>\n<size>{self._frame_count}</size>\n"
         yield f"<mode>interpolation</mode>\n{self._frame_range()}"
         label = f"<name>{OBJECT_LABEL}</name><type>polygon</type><attributes></attributes>"
         yield f"<labels><label>{label}</label></labels>\n"

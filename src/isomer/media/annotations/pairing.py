@@ -16,9 +16,24 @@ from isomer.media.frame import Frame, FrameSource, display_size
 from isomer.media.frame_names import match_masks
 from isomer.media.labels import resize_labels
 from isomer.media.reading.folder import FolderSource
+from isomer.media.reading.sampling import SampledFrames
 from isomer.media.segmented_frame import SegmentedFrame
 
 _SAME_SHAPE = 0.02  # relative difference of two aspect ratios that rounding of sizes explains
+
+
+def trim_to_masks(masks: MaskSource, video: FrameSource) -> FrameSource:
+    """Return the excerpt of a video from its first to its last frame with a mask, with the audio of that time."""
+    positions = _match_names(masks.names, video) if masks.names and len(masks.names) != video.count else None
+    return _trim(video, positions) if positions else video
+
+
+def _trim(video: FrameSource, positions: Mapping[int, object]) -> FrameSource:
+    indices = sorted(positions)
+    if indices[0] + 1 == video.count:  # an excerpt needs two frames
+        return video
+    step = indices[-1] - indices[-2] if len(indices) > 1 else 2  # the last mask lasts as long as the one before
+    return SampledFrames(video, start=indices[0], end=indices[-1] + step - 1)
 
 
 def pair_with_video(masks: MaskSource, video: FrameSource, *, allow_gaps: bool = False) -> Iterator[SegmentedFrame]:
@@ -51,9 +66,8 @@ def _pair_some(
     mask_iterator = iter(masks)
     same_count = len({len(names) for names in positions.values()}) == 1
     waiting: SegmentedFrame | None = None  # until the next frame with a mask
-    frame_count = 0
-    for frame in video:
-        frame_count += 1
+    frame_count = video.count or 0
+    for frame in _trim(video, positions):
         if frame.index in positions:
             if waiting:
                 yield waiting
@@ -120,7 +134,8 @@ def _match_names(names: Sequence[str], video: FrameSource) -> dict[int, list[str
     for stems in [[file.stem for file in video.files]] if isinstance(video, FolderSource) else counted:
         matched, others = match_masks(stems, list(files))
         if not others:
-            positions = {stems.index(stem): [files[path] for path in paths] for stem, paths in matched.items()}
+            indices = {stem: index for index, stem in enumerate(stems)}
+            positions = {indices[stem]: [files[path] for path in paths] for stem, paths in matched.items()}
             is_in_order = [name for index in sorted(positions) for name in positions[index]] == list(names)
             return positions if is_in_order else None
     return None

@@ -77,7 +77,7 @@ def _open_document(path: Path, content: bytes, fps: Fraction, max_pixels: int) -
         annotations.check()
     except KeyError as error:
         raise InputError(f"{path}: not {name} ({brief(error)} is missing); export it again") from error
-    except (AttributeError, IndexError, TypeError, ValueError, RecursionError, ElementTree.ParseError) as error:
+    except (AttributeError, LookupError, TypeError, ValueError, RecursionError, ElementTree.ParseError) as error:
         raise InputError(f"{path}: not {name} ({brief(error)}); export it again") from error
     width, height = annotations.size
     if width * height > max_pixels:  # a small file may ask for much memory

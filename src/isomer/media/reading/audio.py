@@ -92,6 +92,10 @@ def find_audio(path: Path, start: float, max_pixels: int) -> AudioSource | None:
         packet: Packet[Stream] | None = None
         for packet in islice(_packets(container, stream), _MAX_TRIES) if can_decode else ():
             if frames := _decode(stream, packet):
+                if len(tracks := list(container.streams.audio)) > 1:
+                    used = f"only audio track {tracks.index(stream) + 1} of {len(tracks)}"
+                    remedy = "take the others from the video in your editor"
+                    warnings.warn(f"{path.name}: the outputs have {used}; {remedy}", stacklevel=2)
                 return AudioSource(path, stream, start, max_pixels, frames[0])
     if packet is not None or not can_decode:
         warnings.warn(f"{path.name}: its audio cannot be decoded; the outputs have none", stacklevel=2)

@@ -12,6 +12,7 @@ from av.container import InputContainer
 from av.sidedata.sidedata import SideData
 from numpy.typing import NDArray
 
+from isomer.media.frame import Presentation
 from isomer.media.reading.demux import describe_stream
 
 _Level = TypeVar("_Level", np.uint8, np.uint16)
@@ -32,6 +33,15 @@ def read_cropping(container: InputContainer, stream: VideoStream) -> Cropping:
     return Cropping(*map(int, stated.groups())) if stated else Cropping()
 
 
+def read_presentation(container: InputContainer, stream: VideoStream) -> Presentation:
+    """Return the field order and the projection that a container states."""
+    description = describe_stream(container, stream)
+    first_field = re.search(r"\b(top|bottom) (?:coded )?first", description.partition("\n")[0])
+    patterns = {"360 degrees": r"spherical(?: mapping)?: (?!rectilinear)", "stereo 3D": r"stereo ?3d: (?!2d|unspec)"}
+    projections = [name for name, pattern in patterns.items() if re.search(pattern, description, re.IGNORECASE)]
+    return Presentation(f"{first_field[1][0]}ff" if first_field else None, " and ".join(projections) or None)
+
+
 class FrameGeometry:
     """Crops decoded images and turns them upright.
 
@@ -49,6 +59,7 @@ class FrameGeometry:
         self._rows = slice(cropping.top, height - cropping.bottom)
         self._columns = slice(cropping.left, width - cropping.right)
         shown = (self._columns.stop - self._columns.start, self._rows.stop - self._rows.start)
+        self.keeps_rows = not (self.is_transposed or self._flip_y or cropping.top % 2)  # and so the field order
         self.size = (shown[1], shown[0]) if self.is_transposed else shown
 
     def apply(self, image: NDArray[_Level]) -> NDArray[_Level]:

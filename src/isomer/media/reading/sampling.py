@@ -9,11 +9,12 @@ from fractions import Fraction
 from functools import cached_property
 from itertools import islice
 
-from isomer.errors import InputError
+from isomer.errors import ArgumentError, InputError
 from isomer.media.frame import (
     Frame,
     FrameSource,
     get_audio,
+    get_presentation,
     get_source_color_space,
     get_timecode,
     pixel_aspect,
@@ -37,8 +38,8 @@ class SampledFrames:
     Args:
         source: Frames of the whole video.
         stride: Distance between selected frames.
-        start: First frame, as a time ("12.5s") or an index (300); None for the first of the source.
-        end: Last frame, as an index, or the time at which it ends; None for the last of the source.
+        start: First frame, as a time ("12.5s"), a timecode or an index (300); None for the first of the source.
+        end: Last frame, as an index or a timecode, or the time at which it ends; None for the last of the source.
         renumber: Whether indices and times start at 0, as if the excerpt were the whole video.
 
     Raises:
@@ -56,9 +57,10 @@ class SampledFrames:
     ):
         self.path, self.size, self.fps = source.path, source.size, source.fps
         self.pixel_aspect, self.tags = pixel_aspect(source), get_source_color_space(source)
+        self.presentation = get_presentation(source)
         self._source, self._stride, self._renumber = source, stride, renumber
-        first = FrameReference(0, is_index=True) if start is None else parse_time(str(start))
-        last = FrameReference(math.inf, is_index=False) if end is None else parse_time(str(end))
+        first = FrameReference(0, is_index=True) if start is None else _locate("start", start, source)
+        last = FrameReference(math.inf, is_index=False) if end is None else _locate("end", end, source)
         self._start_time = 0.0 if first.is_index else first.value
         self._end_index, self._end_time = (last.value, math.inf) if last.is_index else (math.inf, last.value)
         frames = _sample(stride, self.fps, self._trim(int(first.value) if first.is_index else 0, self._start_time))
@@ -129,6 +131,13 @@ class SampledFrames:
         if selection and not count and (total := self._source.count):
             return f"{problem}; it is {float(total / self.fps):.1f} s long, with frames 0 to {total - 1}"
         return f"{problem}; motion needs at least two"
+
+
+def _locate(option: str, value: str | int, source: FrameSource) -> FrameReference:
+    try:
+        return parse_time(str(value)).resolve(float(source.fps), get_timecode(source))
+    except ValueError as error:
+        raise ArgumentError(option, value, str(error)) from error
 
 
 def chain_frames(first: list[Frame], frames: Iterator[Frame]) -> Iterator[Frame]:

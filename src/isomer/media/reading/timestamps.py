@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from fractions import Fraction
 
@@ -13,6 +12,7 @@ from av.stream import Stream
 
 from isomer.media.reading.demux import has_flag
 from isomer.media.reading.truncation import mean_rate
+from isomer.object_selector import count_frames
 
 _MAX_DEVIATION = 10.0
 """Largest difference of a time stamp from the expected one, in seconds; ffmpeg's -dts_delta_threshold."""
@@ -21,15 +21,10 @@ _MAX_PAUSE = 30 * 3600.0  # longest pause between two packets, in seconds; ffmpe
 
 
 def advance_timecode(timecode: str, fps: Fraction, count: int) -> str:
-    """Return the timecode `count` frames after another one.
-
-    With `;` before the frames (drop frame), every minute but each tenth lacks the numbers of its first frames.
-    """
+    """Return the timecode `count` frames after another one; see `count_frames`."""
     rate = round(fps)
-    hours, minutes, seconds, frames = map(int, re.split("[:;.]", timecode))
     skipped = rate // 15 if ";" in timecode else 0
-    minutes += 60 * hours
-    number = (60 * minutes + seconds) * rate + frames - skipped * (minutes - minutes // 10) + count
+    number = count_frames(timecode, float(fps)) + count
     tens, rest = divmod(number, 600 * rate - 9 * skipped)
     number += skipped * (9 * tens + max(0, rest - skipped) // (60 * rate - skipped))
     seconds, frames = divmod(number, rate)

@@ -31,7 +31,7 @@ from isomer.media.reading.demux import (
     select_video_stream,
     warn_unused_fps,
 )
-from isomer.media.reading.geometry import FrameGeometry, read_cropping
+from isomer.media.reading.geometry import FrameGeometry, read_cropping, read_presentation
 from isomer.media.reading.packets import EntryPoint, create_index, read_packets, seek_packets
 from isomer.media.reading.timestamps import FrameTimestamps
 from isomer.media.reading.truncation import TruncationCheck, mean_rate, stated_count
@@ -90,6 +90,7 @@ class VideoSource:
         # Threads that decode several frames at once take longer for the first one.
         with _open(self.path, self._max_pixels, ThreadType.SLICE) as (container, stream):
             cropping = read_cropping(container, stream)  # before decoding, see `describe`
+            presentation = read_presentation(container, stream)
             pictures = self._decode(container, stream)
             picture = next((picture for picture in pictures if picture is not None), None)
             if picture is None:
@@ -100,6 +101,7 @@ class VideoSource:
             self.tags = get_color_space(picture) if self._has_16_bits else ColorSpace()
             self._geometry = FrameGeometry(picture, cropping)
             self.size = self._geometry.size
+            self.presentation = presentation if self._geometry.keeps_rows else presentation._replace(field_order=None)
             aspect = fraction(stream.sample_aspect_ratio, 1)
             if not Fraction(1, _MAX_PIXEL_ASPECT) <= aspect <= _MAX_PIXEL_ASPECT:
                 aspect = Fraction(1)

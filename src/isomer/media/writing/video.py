@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import warnings
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
@@ -15,6 +16,7 @@ import cv2
 import numpy as np
 from av import VideoFrame, VideoStream
 from av.codec.context import Flags
+from av.filter import Graph
 from av.video.reformatter import ColorRange, VideoReformatter
 
 from isomer.errors import InputError
@@ -26,6 +28,7 @@ from isomer.media.frame import (
     Source,
     display_size,
     get_audio,
+    get_presentation,
     get_source_color_space,
     get_timecode,
     pixel_aspect,
@@ -133,6 +136,7 @@ class VideoWriter(FrameWriter):
         self._time_base = self._encoding.time_base or _exact_time_base(self._source.fps)
         self._color_space = get_source_color_space(self._source) if self._encoding.keeps_color_space else ColorSpace()
         self._stream = self._add_stream()
+        self._field_marker = self._pass_on_presentation()
         audio_format, audio = _AUDIO_FORMATS.get(suffix), get_audio(self._source)
         self._audio = AudioWriter(self._container, audio_format, audio, resources) if audio_format and audio else None
         try:
@@ -147,6 +151,34 @@ class VideoWriter(FrameWriter):
         self._waiting: VideoFrame | None = None  # until the next frame tells its end
         self._next_stamp = 0  # the lowest time stamp of the next frame
         self._end = 0.0  # of the frames so far, in seconds
+
+    def _pass_on_presentation(self) -> Graph | None:
+        """Mark an interlaced video as such, and return the filter that marks its frames; warn of what is lost."""
+        field_order, projection = get_presentation(self._source)
+        stream = self._stream
+        if projection:
+            remedy = "set that in your editor or player"
+            warnings.warn(f"{self.path.name}: not marked as {projection} like the video; {remedy}", stacklevel=2)
+        if field_order is None:
+            return None
+        has_fields = self._encoding.codec == "prores_ks" or (
+            self._encoding.codec == "libx264" and not stream.height % 4
+        )
+        if not has_fields:
+            remedy = "deinterlace the video first, or use the format prores"
+            warnings.warn(f"{self.path.name}: not marked as interlaced like the video; {remedy}", stacklevel=2)
+            return None
+        context = stream.codec_context
+        context.flags |= Flags.interlaced_dct
+        context.options = {**context.options, "field_order": "tb" if field_order == "tff" else "bt"}
+        if "x264-params" in context.options:  # it does not take the order from the first frame
+            context.options["x264-params"] += f":{field_order}=1"
+        graph = Graph()  # PyAV has no other way to set these flags of a frame
+        source = graph.add_buffer(
+            width=stream.width, height=stream.height, format=stream.format, time_base=self._time_base
+        )
+        graph.link_nodes(source, graph.add("setfield", field_order), graph.add("buffersink")).configure()
+        return graph
 
     def write(self, frame: Frame, render: Callable[[], Pixels]) -> None:
         """Add a frame; see `FrameWriter.write`."""
@@ -166,6 +198,9 @@ class VideoWriter(FrameWriter):
             border = ((0, bottom), (0, right), (0, 0))[: image.ndim]
             image = np.pad(image, border, mode="edge")
         video_frame = self._convert(image)
+        if self._field_marker:
+            self._field_marker.vpush(video_frame)
+            video_frame = self._field_marker.vpull()
         video_frame.time_base = self._time_base
         video_frame.pts = max(self._next_stamp, self._ticks(frame.time))
         self._encode_waiting(video_frame.pts)
