@@ -284,7 +284,7 @@ def test_memory_limit_follows_the_limit_of_a_container(tmp_path: Path, monkeypat
     lines = dict(line.split(":") for line in Path("/proc/meminfo").read_text().splitlines())
     physical = int(lines["MemTotal"].split()[0]) * 1024
     file = tmp_path / "memory.max"
-    monkeypatch.setattr(machine, "_MEMORY_LIMITS", (file,))
+    monkeypatch.setattr(machine, "_find_groups", lambda _: [tmp_path])
     for text, expected in (("max\n", physical), ("1000000\n", 1_000_000)):
         file.write_text(text)
         assert machine.memory_limit() == expected

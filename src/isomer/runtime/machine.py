@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import math
 import os
 import platform
 import re
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 _CPU_INFO = Path("/proc/cpuinfo")
-# Limits of a container: control groups of version 2 and 1.
-_MEMORY_LIMITS = (Path("/sys/fs/cgroup/memory.max"), Path("/sys/fs/cgroup/memory/memory.limit_in_bytes"))
+# Control groups limit containers, services and the jobs of a scheduler.
+_OWN_GROUPS = Path("/proc/self/cgroup")
+_GROUPS = Path("/sys/fs/cgroup")
 _NO_MEMORY = re.compile("bad.alloc|(failed to|can.?n?o?t) allocate|out of memory", re.IGNORECASE)
 
 
@@ -24,13 +26,19 @@ def processor() -> str:
 
 
 def usable_cores() -> int:
-    """Return the number of cores that this process can use."""
-    return len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    """Return the number of cores that this process can use, by its affinity and its CPU quota, rounded up."""
+    limits = [len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1]
+    for group in _find_groups("cpu"):
+        if times := _read_numbers(group / "cpu.max", group / "cpu.cfs_quota_us", group / "cpu.cfs_period_us"):
+            limits.append(math.ceil(times[0] / times[1]))
+    return min(limits)
 
 
 def memory_limit() -> int | None:
     """Return the memory available to this process in bytes, the lowest of all limits; None if it is unknown."""
-    limits = [_limit("RLIMIT_AS"), *map(_read_number, _MEMORY_LIMITS)]
+    limits = [_limit("RLIMIT_AS")]
+    for group in _find_groups("memory"):
+        limits += _read_numbers(group / "memory.max", group / "memory.limit_in_bytes")
     if sys.platform != "win32":
         limits.append(os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES"))
     return min((limit for limit in limits if limit is not None), default=None)
@@ -67,10 +75,20 @@ def _limit(name: str) -> int | None:
     return None if soft == resource.RLIM_INFINITY else soft
 
 
-def _read_number(file: Path) -> int | None:
-    """Return the number in a file; None if the file is missing or contains "max"."""
-    try:
-        text = file.read_text().strip()
-    except OSError:
-        return None
-    return int(text) if text.isdecimal() else None
+def _find_groups(controller: str) -> Iterator[Path]:
+    """Yield the folders of the control groups of this process, of version 2 and 1, and of all groups above them."""
+    with suppress(OSError):
+        for line in os.fsdecode(_OWN_GROUPS.read_bytes()).splitlines():
+            _, controllers, name = line.split(":", 2)
+            if not controllers or controller in controllers.split(","):
+                root, group = _GROUPS / controller if controllers else _GROUPS, Path(name.lstrip("/"))
+                yield from (root / folder for folder in (group, *group.parents))
+
+
+def _read_numbers(*files: Path) -> list[int]:
+    """Return the numbers in those files that exist; none if one is "max" or -1, which mean no limit."""
+    words = []
+    for file in files:
+        with suppress(OSError):
+            words += file.read_text().split()
+    return list(map(int, words)) if all(map(str.isdecimal, words)) else []
