@@ -1,6 +1,7 @@
 from __future__ import annotations
 
-import tempfile
+import os
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -8,6 +9,24 @@ import pytest
 
 from isomer.errors import InputError
 from isomer.files import FileTransaction, lock_folder
+
+
+def watch_hidden_paths(monkeypatch: pytest.MonkeyPatch, before: Callable[[int], object]) -> None:
+    """Call a function with the requested permissions before a hidden file or folder of the output `new` is created."""
+    open_file, make_folder = os.open, Path.mkdir
+
+    def open_watched(path: Path, flags: int, mode: int = 0o777, **options: int) -> int:
+        if flags & os.O_CREAT and Path(path).name.startswith(".new"):
+            before(mode)
+        return open_file(path, flags, mode, **options)
+
+    def make_watched(path: Path, mode: int = 0o777, **options: bool) -> None:
+        if path.name.startswith(".new"):
+            before(mode)
+        make_folder(path, mode, **options)
+
+    monkeypatch.setattr(os, "open", open_watched)
+    monkeypatch.setattr(Path, "mkdir", make_watched)
 
 
 def test_only_one_process_holds_the_lock(tmp_path: Path) -> None:
@@ -40,15 +59,28 @@ def test_a_folder_that_another_process_removes_is_made_again(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
 ) -> None:
     """A process that ends with an error removes its folder just before another one writes there."""
-    parent, creator = tmp_path / "out", {"file": "mkstemp", "folder": "mkdtemp"}[kind]
-    create = getattr(tempfile, creator)
+    parent = tmp_path / "out"
     removals = iter([parent.rmdir, parent.rmdir])
 
-    def create_late(**options: object) -> object:
-        next(removals, lambda: None)()
-        return create(**options)
-
-    monkeypatch.setattr(tempfile, creator, create_late)
+    watch_hidden_paths(monkeypatch, lambda mode: next(removals, lambda: None)())
     with FileTransaction() as transaction:
         getattr(transaction, kind)(parent / "new")
     assert [path.name for path in parent.iterdir()] == ["new"]
+    assert not list(removals)
+
+
+@pytest.mark.parametrize(("kind", "mode"), [("file", 0o666), ("folder", 0o777)])
+def test_outputs_are_never_private_and_a_refusal_is_final(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str, mode: int
+) -> None:
+    """On Windows, `chmod` does not open a private folder, and `os.access` calls a read-only folder writable."""
+    modes = []
+
+    def refuse(mode: int) -> None:
+        modes.append(mode)
+        raise PermissionError(13, "Access is denied")
+
+    watch_hidden_paths(monkeypatch, refuse)
+    with pytest.raises(InputError, match=r"new: cannot be written \(Access is denied\)"), FileTransaction() as files:
+        getattr(files, kind)(tmp_path / "new")
+    assert modes == [mode]

@@ -7,7 +7,6 @@ import glob
 import os
 import re
 import shutil
-import tempfile
 import zlib
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -153,7 +152,7 @@ class FileTransaction:
 
     def __init__(self) -> None:
         self._resources = ExitStack()
-        self._files: list[tuple[Path, Path]] = []  # hidden path, final path
+        self._files: list[tuple[Path, Path, int]] = []  # hidden path, final path, permissions
         self._folders: list[tuple[Path, Path]] = []
         self._obsolete: list[Path] = []
         self._backups: dict[Path, Path] = {}  # by output: hidden folder with the files it replaces
@@ -166,15 +165,12 @@ class FileTransaction:
             with suppress(FileNotFoundError):
                 path.lstat()  # fails where the name is too long, unlike the hidden one
             _remove_abandoned(path)
-            handle, name = _create_in(
-                path.parent,
-                lambda: tempfile.mkstemp(prefix=_prefix(path), suffix=path.suffix, dir=path.parent),
-                self._resources,
-            )
-        hidden = Path(name)
+            hidden = path.with_name(_draw_hidden_name(path) + path.suffix)
+            flags = os.O_RDWR | os.O_CREAT | os.O_EXCL
+            handle = _create_in(path.parent, lambda: os.open(hidden, flags, 0o666), self._resources)
         self._resources.callback(hidden.unlink, missing_ok=True)
+        self._files.append((hidden, path, hidden.stat().st_mode))
         self._lock_until_end(handle)
-        self._files.append((hidden, path))
         return hidden
 
     def folder(self, path: Path) -> Path:
@@ -204,13 +200,12 @@ class FileTransaction:
             self._resources.__exit__(*error)
             return
         with self._resources, ExitStack() as undo:
-            for hidden, path in self._files:
+            for hidden, path, mode in self._files:
                 with report_write_errors(path):
-                    hidden.chmod(0o666 & ~_umask())  # mkstemp makes private files
+                    hidden.chmod(mode)  # some libraries replace the file by a private one
                     self._replace(path, hidden, path, undo)
             for hidden, path in self._folders:
                 with report_write_errors(path):
-                    hidden.chmod(0o777 & ~_umask())
                     self._publish_folder(path, hidden, undo)
             for path in self._obsolete:
                 with report_write_errors(path):
@@ -219,7 +214,8 @@ class FileTransaction:
             undo.pop_all()
 
     def _hidden_folder(self, path: Path, parent: Path) -> Path:
-        hidden = Path(tempfile.mkdtemp(prefix=_prefix(path), dir=parent))
+        hidden = parent / _draw_hidden_name(path)
+        hidden.mkdir()
         self._resources.callback(shutil.rmtree, hidden, ignore_errors=True)
         if os.name != "nt":  # which opens no folders
             self._lock_until_end(os.open(hidden, os.O_RDONLY))
@@ -310,10 +306,12 @@ def _prefix(path: Path) -> str:
     return f".{name}-"
 
 
-def _umask() -> int:
-    umask = os.umask(0)
-    os.umask(umask)
-    return umask
+def _draw_hidden_name(path: Path) -> str:
+    """Return a random hidden name for a path.
+
+    `tempfile` is no choice: on Windows it tries a read-only folder for hours, and its folders stay private.
+    """
+    return _prefix(path) + os.urandom(4).hex()
 
 
 def decode_text(data: bytes) -> str:
