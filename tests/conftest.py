@@ -36,6 +36,7 @@ def pytest_configure() -> None:
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
+    os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
     with suppress(ImportError):
         import isomer.runtime.openvino_core  # noqa: F401
 

@@ -12,13 +12,14 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from importlib.util import find_spec
 from pathlib import Path
+from types import SimpleNamespace
 
 import cv2
 import numpy as np
 import pytest
 from PIL import Image
 
-from isomer.batch import BatchOptions, VideoState, segment_batch
+from isomer.batch import BatchOptions, Resources, VideoState, ray_workers, segment_batch
 from isomer.batch.inputs import Video, find_videos
 from isomer.batch.manifest import Manifest
 from isomer.batch.worker import BatchWorker, Failure, Task
@@ -338,7 +339,7 @@ def test_bad_input_is_refused_before_ray_and_the_progress_bar_start(
         ("in", "made", [], "contains a batch with --model another"),
         ("in", "overlays", ["--format", "overlay", "masks"], "a batch with --format overlay, not overlay masks; use"),
         ("in", "out", ["--shard", "9"], "--shard 9: must be 24 or more"),
-        ("in", "out", ["--workers", "0"], "--workers 0: must be 1 or more"),
+        ("in", "out", ["--workers", "0"], "--workers 0: must be 1 to 100000"),
     ):
         assert main(["batch", str(tree / videos), "-o", str(tree / out), *options]) == 2
         error = capsys.readouterr().err
@@ -477,8 +478,41 @@ def test_a_batch_that_cannot_start_leaves_nothing(
     monkeypatch.setattr("isomer.batch.run.start_workers", refuse)
     clip = write_clip(tmp_path / "clip.mp4", [2.0])
     with pytest.raises(InputError, match="Ray cannot be started"):
-        segment_batch([clip], tmp_path / "out")
+        segment_batch([clip, write_clip(tmp_path / "other.mp4", [2.0])], tmp_path / "out")
     assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.parametrize(
+    ("options", "uses_ray"),
+    [([], False), (["--shard", "24"], True), (["--address", "auto"], True), (["--cpus", "1"], True)],
+)
+def test_one_video_needs_ray_only_on_request(
+    options: list[str], uses_ray: bool, tree: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    runners = []
+    monkeypatch.setattr("isomer.errors.find_spec", lambda name: name)
+    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name)
+    monkeypatch.setattr("isomer.batch.run.start_workers", lambda *_: nullcontext(lambda _: runners.append("ray")))
+    monkeypatch.setattr("isomer.batch.run._run_here", lambda *_: runners.append("here"))
+    main(["batch", str(tree / "in" / "a.mp4"), "-o", str(tree / "out"), "-q", *options])
+    assert runners == ["ray" if uses_ray else "here"]
+
+
+@pytest.mark.parametrize(("platform", "workers"), [("darwin", (0, 4)), ("win32", (1, 1))])
+def test_the_gpu_of_a_mac_does_not_limit_the_workers(
+    platform: str, workers: tuple[int, int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The stand-in for Ray finds one GPU, as Ray does on every Mac."""
+    found = {}
+    ray = SimpleNamespace(
+        init=lambda num_cpus, num_gpus=1, **_: found.update(CPU=num_cpus, GPU=num_gpus),
+        cluster_resources=lambda: found,
+        shutdown=lambda: None,
+    )
+    monkeypatch.setitem(sys.modules, "ray", ray)
+    monkeypatch.setattr(ray_workers, "sys", SimpleNamespace(platform=platform, modules=sys.modules))
+    with ray_workers.start_workers(BatchOptions(), Resources(workers=4)):
+        assert ray_workers._count_workers(Resources(workers=4), "auto") == workers
 
 
 def test_one_batch_at_a_time_writes_to_a_folder(

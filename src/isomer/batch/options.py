@@ -75,7 +75,7 @@ class Resources(OptionGroup):
         default_text="this machine",
     )
     workers: int | None = option(
-        None, "number of workers", kind=int, minimum=1, default_text="as many as there are cores for"
+        None, "number of workers", kind=int, minimum=1, maximum=10**5, default_text="as many as there are cores for"
     )
-    cpus: int = option(2, "cores per worker", minimum=1)
+    cpus: int = option(2, "cores per worker", minimum=1, maximum=1024)
     retries: int = option(2, "restarts of a video whose worker crashed", minimum=0)

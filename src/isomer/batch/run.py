@@ -60,8 +60,8 @@ def segment_batch(
     """Segment many videos. The same call resumes a batch that was interrupted.
 
     A video that cannot be segmented does not stop the others. With Ray, several workers segment videos in parallel, and
-    a video whose worker crashes is started again, `retries` times. On a cluster all paths must mean the same on all
-    machines.
+    a video whose worker crashes is started again, `retries` times. One video without shards and `resources` needs no
+    Ray. On a cluster all paths must mean the same on all machines.
 
     Args:
         inputs: Videos, folders, patterns and lists; see `isomer.batch.inputs.find_videos`.
@@ -90,7 +90,8 @@ def segment_batch(
         pending = manifest.open(videos, retry_failed=retry_failed)
         if pending:
             queue = TaskQueue(pending, manifest, settings.shard, resources.retries, output / _SHARD_FOLDER, progress)
-            workers = start_workers(settings, resources) if has_ray else nullcontext(partial(_run_here, settings))
+            uses_ray = has_ray and (len(pending) > 1 or settings.shard > 0 or resources != Resources())
+            workers = start_workers(settings, resources) if uses_ray else nullcontext(partial(_run_here, settings))
             with ExitStack() as stack, workers as run:  # the workers end before their partial files are removed
                 stack.callback(_clean_up, queue, manifest, settings)
                 started(len(pending))
