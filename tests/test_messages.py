@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import ast
 import re
+import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -32,3 +34,20 @@ def test_messages_of_the_library_name_no_command_line_options() -> None:
     assert len(files) > 100
     strings = [(file.name, text) for file in files for text in read_strings(file) if re.search(r"--[a-z]{2}", text)]
     assert [text for _, text in strings if not re.search("pip install|isomer [a-z]+ ", text)] == []
+
+
+def test_escape_sequences_in_names_do_not_reach_the_terminal(tmp_path: Path) -> None:
+    """A name that would clear the screen, in an error of a command and of the parser, a warning, a log and a result."""
+    program = """if True:
+        import argparse, logging, warnings
+        from isomer.cli._arguments import print_result
+        from isomer.cli.main import main
+        name = "a\\x1b[2J\\x9b\\rb"
+        main([name])
+        warnings.warn(name)
+        logging.getLogger("isomer.batch").info("%s", name)
+        print_result(argparse.Namespace(quiet=False), f"{name}\\n{name}")
+        main(["models", f"--{name}"])
+    """
+    process = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True)
+    assert [r"a\x1b[2J\x9b\rb" in line for line in (process.stderr + process.stdout).splitlines()] == [True] * 6

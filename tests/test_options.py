@@ -6,6 +6,7 @@ import argparse
 import inspect
 import pickle
 import re
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,7 +16,7 @@ import pytest
 from isomer import Segmenter, segment_video
 from isomer.batch import BatchOptions, Resources
 from isomer.cli._arguments import option_flag
-from isomer.cli.main import build_parser, main
+from isomer.cli.main import _COMMANDS, build_parser, main
 from isomer.errors import ArgumentError
 from isomer.flow import DISFlow, create_flow
 from isomer.media import OUTPUT_FORMATS
@@ -51,6 +52,16 @@ COMMANDS = {
     ),
     "serve": ([], REQUEST_OPTIONS),
     "demo": ([], REQUEST_OPTIONS),
+}
+OTHER_COMMANDS = {
+    "convert": ["masks", "-o", "out.json"],
+    "correct": ["clip.isomer.json", "--undo"],
+    "evaluate": ["zvos", "masks", "annotations"],
+    "export": ["isomer_efficientnet_lite0", "-o", "model.onnx"],
+    "objects": ["clip.mp4"],
+    "prepare": ["dataset", "out"],
+    "prune": ["config.yaml", "--model", "in.safetensors", "-o", "out.safetensors"],
+    "synth": ["out.mp4"],
 }
 
 INVALID_VALUES = {
@@ -106,8 +117,18 @@ INVALID_VALUES = {
 
 
 def command_parser(command: str) -> argparse.ArgumentParser:
-    (commands,) = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
+    actions = build_parser(command)._actions
+    (commands,) = (action for action in actions if isinstance(action, argparse._SubParsersAction))
     return commands.choices[command]
+
+
+def find_numeric_flags(command: str) -> list[str]:
+    flags = []
+    for action in command_parser(command)._actions:
+        with suppress(argparse.ArgumentTypeError):
+            if action.dest in ("fps", "size") or isinstance((action.type or str)("1"), int | float):
+                flags.append(action.option_strings[-1])
+    return flags
 
 
 def commands_with_option(name: str) -> list[str]:
@@ -272,10 +293,38 @@ def test_other_option_groups_have_their_defaults_and_ranges() -> None:
     for group in (BatchOptions, Resources, Limits):
         for name, option in get_options(group).items():
             assert getattr(group(), name) == option.default
-    with pytest.raises(ArgumentError, match="queue=0: must be 1 or more; the default is 8"):
+    with pytest.raises(ArgumentError, match="queue=0: must be 1 to 1000000; the default is 8"):
         Limits(queue=0)
-    with pytest.raises(ArgumentError, match=r"^workers=0: must be 1 or more$"):
+    with pytest.raises(ArgumentError, match=r"^workers=0: must be 1 to 100000$"):
         Resources(workers=0)
+
+
+@pytest.mark.parametrize("command", OTHER_COMMANDS | COMMANDS)
+def test_every_numeric_option_has_bounds_and_is_refused_before_any_work(
+    command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """No input exists, so a command that begins its work names that instead of the option."""
+    for work in ("serve.server.serve", "synthetic.clip.write_clip", "benchmark.pipeline.benchmark"):
+        monkeypatch.setattr(f"isomer.{work}", lambda *_, **__: pytest.fail("the work began"))
+    monkeypatch.chdir(tmp_path)
+    parser = build_parser(command)
+    monkeypatch.setattr("isomer.cli.main.build_parser", lambda _: parser)
+    monkeypatch.setattr("isomer.cli.main._warn_of_opencv", lambda: None)
+    required = OTHER_COMMANDS[command] if command in OTHER_COMMANDS else COMMANDS[command][0]
+    accepted = []
+    for flag in find_numeric_flags(command):
+        for value in ("-2", "nan", *(() if flag == "--seconds" else ("9" * 30, "1e400"))):  # a camera may run forever
+            with suppress(SystemExit):
+                assert main([command, *required, f"{flag}={value}"]) == 2
+            message = capsys.readouterr().err
+            if not re.fullmatch(f"isomer: {flag}[ :].*\n", message):
+                accepted.append(f"{flag} {value}: {message}")
+    assert accepted == []
+    assert not list(tmp_path.iterdir())
+
+
+def test_the_test_of_bounds_covers_all_commands() -> None:
+    assert {command for command in _COMMANDS if find_numeric_flags(command)} == {*COMMANDS, *OTHER_COMMANDS}
 
 
 def test_default_formats_and_all_flow_methods_exist() -> None:

@@ -116,6 +116,8 @@ def brief(message: object) -> str:
     return text if len(text) <= 200 else f"{text[:200]}..."
 
 
-def printable(text: str) -> str:
-    """Return a name with escapes for control characters and undecodable bytes, which terminals and files misread."""
+def printable(text: str, *, keep_lines: bool = False) -> str:
+    """Return a text with escapes for control characters and undecodable bytes, which terminals and files misread."""
+    if keep_lines:
+        return "\n".join(map(printable, text.split("\n")))
     return re.sub(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]", lambda match: ascii(match[0])[1:-1], text)

@@ -16,6 +16,8 @@ from isomer.errors import ArgumentError, suggestion
 T = TypeVar("T")
 _Group = TypeVar("_Group", bound="OptionGroup")
 
+_LARGEST = 2**63 - 1  # value of an option without a maximum; libraries overflow above it
+
 
 @dataclass(frozen=True)
 class Option:
@@ -27,7 +29,7 @@ class Option:
     choices: tuple[object, ...] = ()  # valid values, if there are only these
     python_type: str = ""  # objects that Python code may pass instead of a name, with an article
     minimum: float | None = None  # smallest valid value
-    maximum: float | None = None  # largest valid value
+    maximum: float | None = None  # largest valid value; needed if the value costs memory
     is_exclusive: bool = False  # whether minimum and maximum themselves are invalid
     unit: str = ""  # unit of the value, for messages
     metavar: str = ""  # placeholder of the value in help texts
@@ -80,6 +82,8 @@ class Option:
         if self.minimum is None:
             return ""
         if self.maximum is None:
+            if value > _LARGEST:
+                return f"must be {_LARGEST} or less"
             return "" if value >= self.minimum else f"must be {self.minimum} or more{self.unit}"
         if self.is_exclusive:
             is_valid, limits = self.minimum < value < self.maximum, f"between {self.minimum} and {self.maximum}"

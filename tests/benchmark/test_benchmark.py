@@ -4,8 +4,10 @@ import json
 import subprocess
 import sys
 import time
+from datetime import timedelta
 from fractions import Fraction
 from pathlib import Path
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -103,19 +105,23 @@ def test_openvino_reports_parts_and_runs_exported_files(
     assert first.parameters
 
 
-def test_sum_of_parts_is_the_time_of_the_network(weights: Path) -> None:
-    pytest.importorskip("openvino")
-    backend = create_backend(weights, "openvino")
+def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The nodes are real, their times are not: 1, 5 and 3 seconds in three runs, of which OpenVINO reports means."""
+    ov = pytest.importorskip("openvino")
+    profile, means, counts = ov.InferRequest.profiling_info.fget, iter([1, 3, 3]), []
+
+    def profile_with_known_times(request: object) -> list[SimpleNamespace]:
+        names = [node.node_name for node in profile(request) if node.status == node.Status.EXECUTED]
+        counts.append(len(names))
+        mean = timedelta(seconds=next(means))
+        return [SimpleNamespace(node_name=name, real_time=mean) for name in names]
+
+    monkeypatch.setattr(ov.InferRequest, "profiling_info", property(profile_with_known_times))
     images = np.zeros((1, 96, 96, 3), np.uint8)
-    time_parts = part_timer(backend, images.shape)
-    totals, sums = [], []
-    for _ in range(10):
-        start = time.perf_counter()
-        times = time_parts(images, images)
-        totals.append(time.perf_counter() - start)
-        sums.append(sum(times.values()))
-    assert min(sums) > 0  # OpenVINO reports means over all runs, whose differences are often negative
-    assert sum(sums) < sum(totals)
+    time_parts = part_timer(create_backend(weights, "openvino"), images.shape)
+    first, second, third = (sum(time_parts(images, images).values()) for _ in range(3))
+    assert 0.5 * counts[0] < first <= counts[0]  # reorders between the parts belong to none
+    assert (second, third) == (5 * first, 3 * first)
 
 
 def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -163,10 +169,10 @@ def test_invalid_comparisons_are_refused(option: str, message: str, capsys: pyte
 @pytest.mark.parametrize(
     ("option", "number", "message"),
     [
-        ("--repeats", "0", "--repeats 0: must be 1 or more"),
-        ("--rounds", "-1", "--rounds -1: must be 1 or more"),
+        ("--repeats", "0", "--repeats 0: must be 1 to 1000000"),
+        ("--rounds", "-1", "--rounds -1: must be 1 to 1000000"),
         ("--batch", "0", "--batch 0: must be 1 or more"),
-        ("--frames", "1", "--frames 1: must be 2 or more"),
+        ("--frames", "1", "--frames 1: must be 2 to 1000000"),
         ("--size", "1000000", "--size 1000000: must be"),
     ],
 )

@@ -15,6 +15,7 @@ import pytest
 from palettes import write_palette
 
 from isomer.cli import evaluate as evaluate_command
+from isomer.cli.main import main
 from isomer.datasets.layouts import find_mask_files
 from isomer.datasets.masks import MaskReader
 from isomer.errors import InputError
@@ -604,3 +605,35 @@ def test_unusual_names_are_scored_and_stay_text(tmp_path):
     rows = csv.DictReader((tmp_path / "t.csv").read_text().splitlines())
     assert {row["sequence"] for row in rows} == {"'@dog", "#7", "'=1+1", "mean"}
     assert "\n{[}1] a & 100.0" in (tmp_path / "t.tex").read_text()
+
+
+def test_names_stay_text_in_plots_and_the_backend_stays(tmp_path, monkeypatch):
+    matplotlib = pytest.importorskip("matplotlib")
+    from matplotlib.backends.backend_agg import RendererAgg
+
+    drawn_texts = set()
+    monkeypatch.setattr(RendererAgg, "draw_text", lambda *words, ismath, **_: drawn_texts.add((words[4], bool(ismath))))
+    monkeypatch.setitem(matplotlib.rcParams, "backend", "svg")
+    for folder in ("gt", "_old"):
+        _write(tmp_path / folder / "$5_^$" / "0.png", _disk(20))
+    plots.save_plots(evaluate_zvos(tmp_path / "_old", tmp_path / "gt", "all-frames", measures=["J"]), tmp_path)
+    texts = ("$5_^$", "frame of $5_^$", "_old (mean 1.000)", "_old (J-mean 1.000)")
+    assert {(text, False) for text in texts} <= drawn_texts
+    assert (matplotlib.get_backend(), matplotlib.rcParams["text.parse_math"]) == ("svg", True)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs the affinity of processes")
+@pytest.mark.parametrize(("cores", "code"), [({5}, 0), ({5, 6}, 2)])
+def test_command_starts_processes_only_for_several_cores_and_names_the_option_if_it_cannot(
+    cores, code, dataset, monkeypatch, capsys
+):
+    def refuse(*_, **__):  # as without /dev/shm
+        raise OSError(38, "Function not implemented")
+
+    monkeypatch.setattr("multiprocessing.synchronize.SemLock.__init__", refuse)
+    monkeypatch.setattr("isomer.runtime.machine._find_groups", lambda _: [])
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: cores)
+    monkeypatch.setattr("os.cpu_count", lambda: 64)
+    assert main(["evaluate", "zvos", *map(str, dataset)]) == code
+    message = "isomer: --workers 2: cannot start processes here (Function not implemented); use 1\n"
+    assert capsys.readouterr().err == (message if code else "")

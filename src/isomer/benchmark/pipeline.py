@@ -58,9 +58,9 @@ Five stages process key frames only, interpolation the other frames. Smoothing a
 class BenchmarkOptions(OptionGroup):
     """Options of a benchmark."""
 
-    frames: int = option(72, "length of the rendered video in frames", minimum=2)
-    repeats: int = option(30, "runs per stage", minimum=1)
-    rounds: int = option(3, "pipeline runs", minimum=1)
+    frames: int = option(72, "length of the rendered video in frames", minimum=2, maximum=10**6)
+    repeats: int = option(30, "runs per stage", minimum=1, maximum=10**6)
+    rounds: int = option(3, "pipeline runs", minimum=1, maximum=10**6)
 
 
 @dataclass

@@ -11,9 +11,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType
-from typing import TypeVar
+from typing import Any, TypeVar
 
-from isomer.errors import InputError
+from isomer.errors import InputError, printable
 from isomer.option_group import Option, OptionGroup, get_options
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.serve.options import Limits
@@ -208,6 +208,19 @@ def convert(text: str, kind: type) -> object:
         return text
 
 
+class Bounded(argparse.Action):
+    """Action for numbers of one command alone: it refuses those outside of `bounds`, as declared options do."""
+
+    def __init__(self, bounds: tuple[float, float | None], **settings: Any) -> None:
+        super().__init__(**settings)
+        self._option = Option(None, "", settings["type"], minimum=bounds[0], maximum=bounds[1])
+
+    def __call__(self, parser: object, namespace: argparse.Namespace, values: Any, flag: str | None = None) -> None:
+        for value in values if self.nargs else [values]:
+            self._option.check(self.dest, value)
+        setattr(namespace, self.dest, values)
+
+
 def add_server_options(parser: argparse.ArgumentParser, **limits: int) -> None:
     """Add the options of segmenting on a server, and its limits."""
     names = {*get_options(SegmenterOptions), "threshold", "objects", "audio"} - {"crop"}  # that of a job, not of all
@@ -247,7 +260,7 @@ def print_result(arguments: argparse.Namespace, text: str, **summary: object) ->
     if getattr(arguments, "json", False) is True:  # it may also name a file
         print(json.dumps(summary, indent=2, default=str))
     elif not arguments.quiet:
-        print(text)
+        print(printable(text, keep_lines=True))
 
 
 def print_next_step(arguments: argparse.Namespace, text: str, *command: object) -> None:

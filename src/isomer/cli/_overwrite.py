@@ -7,7 +7,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from isomer.errors import InputError
+from isomer.errors import InputError, printable
 
 
 def add_overwrite_argument(parser: argparse.ArgumentParser | argparse._ArgumentGroup) -> None:
@@ -28,7 +28,7 @@ def confirm_overwrite(arguments: argparse.Namespace, *outputs: Path | None, form
         return
     for output in filter(None, outputs):
         if question := _find_question(output, formats):
-            print(f"isomer: {output}: {question} [y/N] ", end="", file=sys.stderr, flush=True)
+            print(printable(f"isomer: {output}: {question} [y/N] "), end="", file=sys.stderr, flush=True)
             if sys.stdin.readline().strip().lower() not in ("y", "yes"):
                 raise InputError(f"{output}: stays as it is; use another name, or --overwrite")
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 from isomer.cli._aliases import modernize
-from isomer.errors import InputError
+from isomer.errors import InputError, printable
 from isomer.files import local_path
 
 _COMMON_FLAGS = {"--quiet", "--verbose", "--json", "--help"}  # flags of every command, which its short help leaves out
@@ -32,7 +32,7 @@ class Parser(argparse.ArgumentParser):
         message = re.sub(r"^argument (\S+): ", r"\1: ", message)
         if message == "--background: expected one argument":  # the shell takes #ff8800 for a comment
             message += '; put a color in quotes, such as "#ff8800"'
-        self.exit(2, f"isomer: {message}; see {self.prog} --help\n")
+        self.exit(2, f"isomer: {printable(message)}; see {self.prog} --help\n")
 
 
 class HelpFormatter(argparse.RawDescriptionHelpFormatter):

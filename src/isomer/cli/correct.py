@@ -10,7 +10,14 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import add_json_argument, add_max_pixels, max_pixels_of, print_next_step, print_result
+from isomer.cli._arguments import (
+    Bounded,
+    add_json_argument,
+    add_max_pixels,
+    max_pixels_of,
+    print_next_step,
+    print_result,
+)
 from isomer.errors import InputError
 
 
@@ -22,7 +29,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--box", nargs="+", default=[], metavar="X,Y,W,H@T", help="boxes around the whole object")
     parser.add_argument("--mask", nargs="+", default=[], metavar="PNG@T", help="masks on black or transparent")
     parser.add_argument("--redraw", nargs="+", default=[], metavar="T", help="draw the objects of this shot anew")
-    parser.add_argument("--object", type=int, metavar="ID", help="object to correct (default: the one touched)")
+    parser.add_argument(
+        "--object",
+        type=int,
+        action=Bounded,
+        bounds=(1, 255),
+        metavar="ID",
+        help="object to correct (default: the one touched)",
+    )
     parser.add_argument("--undo", action="store_true", help="undo the last correction")
     add_max_pixels(parser)
     add_json_argument(parser)

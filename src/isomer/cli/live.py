@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import add_options, help_group, parse_options, print_result
+from isomer.cli._arguments import Bounded, add_options, help_group, parse_options, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.options import SegmenterOptions, VideoOptions
 
@@ -23,7 +23,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     output.add_argument("source", metavar="SOURCE", help="camera number such as 0, URL, or video file")
     output.add_argument("-o", dest="out", type=Path, metavar="PATH", help="output file or folder (default: none)")
     output.add_argument("--show", action="store_true", help="show the overlay in a window, Esc quits")
-    output.add_argument("--seconds", type=float, default=float("inf"), metavar="S", help="stop after S seconds")
+    output.add_argument(
+        "--seconds",
+        type=float,
+        action=Bounded,
+        bounds=(0, float("inf")),
+        default=float("inf"),
+        metavar="S",
+        help="stop after S seconds",
+    )
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
     without = (*_REAL_TIME_OPTIONS, "stride", "audio", "keep", "drop")

@@ -24,7 +24,7 @@ import isomer.cli
 from isomer.cli._arguments import find_option_with_value, help_group, option_flag, spell_options
 from isomer.cli._parser import CommandParser, HelpFormatter, Parser, format_commands
 from isomer.cli._signals import TerminationHandler
-from isomer.errors import ArgumentError, ArgumentWarning, InputError, require, suggestion
+from isomer.errors import ArgumentError, ArgumentWarning, InputError, brief, printable, require, suggestion
 from isomer.files import suggest_file
 from isomer.process_settings import let_idle_threads_sleep, return_large_blocks
 
@@ -78,7 +78,9 @@ def build_parser(only: str | None = None) -> argparse.ArgumentParser:
 def main(argv: Sequence[str] | None = None) -> int:
     """Run a command line and return its exit code: 2 for bad input, 128 + N after signal N."""
     warnings.formatwarning = _format_warning
-    logging.basicConfig(format="isomer: %(message)s")
+    handler = logging.StreamHandler()
+    handler.setFormatter(_LogFormatter())
+    logging.basicConfig(handlers=[handler])
     log = logging.getLogger("isomer")
     log.setLevel(logging.INFO)
     os.environ.setdefault("OPENCV_LOG_LEVEL", "SILENT")  # its messages on a broken image would double ours
@@ -110,7 +112,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         message = str(error).replace("background=", "background: ") if name == "train" else str(error)
         return _fail(spell_options(message))
     except ImportError as error:
-        return _fail(f"{error}; run isomer doctor")
+        return _fail(f"{brief(error)}; run isomer doctor")
     except KeyboardInterrupt:
         how = "interrupted" if termination.signal is signal.SIGINT else f"ended by {termination.signal.name}"
         with suppress(OSError):  # the terminal may be closed
@@ -227,7 +229,7 @@ def _is_image(path: Path) -> bool:
 def _fail(message: str) -> int:
     """Print an error, with the traceback if messages are verbose, and return the exit code."""
     logging.getLogger("isomer").debug("", exc_info=True)
-    print(f"isomer: {message}", file=sys.stderr)
+    print(f"isomer: {printable(message)}", file=sys.stderr)
     return 2
 
 
@@ -258,10 +260,15 @@ def _warn_of_opencv() -> None:
         warnings.warn(f"{problem}; run isomer doctor", stacklevel=1)
 
 
+class _LogFormatter(logging.Formatter):
+    def format(self, record: logging.LogRecord) -> str:
+        return f"isomer: {printable(super().format(record), keep_lines=True)}"
+
+
 def _format_warning(message: Warning | str, *_: object, **__: object) -> str:
     if isinstance(message, ArgumentWarning):
         message = f"{option_flag(message.argument)}: {message.problem}"
-    return f"isomer: warning: {spell_options(str(message))}\n"
+    return f"isomer: warning: {printable(spell_options(str(message)))}\n"
 
 
 if __name__ == "__main__":

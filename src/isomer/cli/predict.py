@@ -10,6 +10,7 @@ import argparse
 from pathlib import Path
 
 from isomer.cli._arguments import add_json_argument, add_options, parse_options, print_next_step, print_result
+from isomer.errors import printable
 from isomer.formats import PREDICTIONS
 from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
@@ -54,7 +55,7 @@ def run(arguments: argparse.Namespace) -> int:
         sequences.append(vars(sequence))
         if not (arguments.quiet or arguments.json):
             state = "already done" if sequence.skipped else "written"
-            print(f"{sequence.name}: {sequence.frames} maps {state} in {sequence.folder}", flush=True)
+            print(printable(f"{sequence.name}: {sequence.frames} maps {state} in {sequence.folder}"), flush=True)
     frames = sum(summary["frames"] for summary in sequences)
     print_result(arguments, f"{frames} maps of {len(sequences)} sequences in {arguments.out}", sequences=sequences)
     print_next_step(arguments, "to score them", "isomer", "evaluate", "zvos", arguments.out, "ANNOTATIONS")

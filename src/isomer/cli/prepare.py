@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import add_max_pixels, add_value_arguments, max_pixels_of, print_result
+from isomer.cli._arguments import Bounded, add_max_pixels, add_value_arguments, max_pixels_of, print_result
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -34,12 +34,16 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--steps",
         type=int,
+        action=Bounded,
+        bounds=(1, None),
         nargs="+",
         default=[1],
         metavar="N",
         help="temporal steps of the flow, written to flow, flow_2, flow_3, ... (default: 1)",
     )
-    parser.add_argument("--jobs", type=int, default=1, help="processes (default: %(default)s)")
+    parser.add_argument(
+        "--jobs", type=int, action=Bounded, bounds=(1, 1024), default=1, help="processes (default: %(default)s)"
+    )
     add_max_pixels(parser)
 
 
@@ -49,13 +53,9 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.datasets.masks import MaskValues
     from isomer.datasets.prepare import prepare_sequences, prepare_stills
     from isomer.datasets.splits import select_sequences
-    from isomer.errors import InputError
+    from isomer.errors import InputError, printable
     from isomer.progress import Progress
 
-    if arguments.jobs < 1:
-        raise InputError(f"--jobs {arguments.jobs}: must be 1 or more")
-    if min(arguments.steps) < 1:
-        raise InputError("--steps: must be 1 or more")
     max_pixels = max_pixels_of(arguments)
     if arguments.stills:
         images, colon, masks = arguments.stills.partition(":")
@@ -82,7 +82,7 @@ def run(arguments: argparse.Namespace) -> int:
     bad = [item for item in done if item.error]
     new = [item for item in done if item.frames]
     for item in bad:
-        print(f"left out {item.name}: {item.error}")
+        print(printable(f"left out {item.name}: {item.error}"))
     frames, masks, flows, odd = (sum(getattr(i, n) for i in done) for n in ("frames", "masks", "flows", "odd_masks"))
     there = len(done) - len(new) - len(bad)
     items = f"{len(new)} written, {there} there before, {len(bad)} left out"

@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import TRAINING, add_config_arguments, print_result
+from isomer.cli._arguments import TRAINING, Bounded, add_config_arguments, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 
 NEEDS = TRAINING
@@ -28,7 +28,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="largest loss of output variance (default: %(default)s)",
     )
     parser.add_argument(
-        "--batches", type=int, default=40, metavar="N", help="batches to measure on (default: %(default)s)"
+        "--batches",
+        type=int,
+        action=Bounded,
+        bounds=(1, 10**4),
+        default=40,
+        metavar="N",
+        help="batches to measure on (default: %(default)s)",
     )
     parser.add_argument(
         "--part",
@@ -49,8 +55,6 @@ def run(arguments: argparse.Namespace) -> int:
 
     if not 0 <= arguments.tolerance < 1:
         raise InputError(f"--tolerance {arguments.tolerance}: must be in [0, 1)")
-    if arguments.batches < 1:
-        raise InputError("--batches: must be 1 or more")
     if arguments.output.suffix != ".safetensors":
         raise InputError(f"{arguments.output}: must end in .safetensors")
     confirm_overwrite(arguments, arguments.output)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import print_result
+from isomer.cli._arguments import Bounded, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 
 
@@ -28,10 +28,34 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--backgrounds", nargs="+", type=Path, default=[], metavar="FOLDER", help="folders to draw backgrounds from"
     )
     parser.add_argument("--size", default="854x480", metavar="WxH", help="frame size (default: %(default)s)")
-    parser.add_argument("--frames", type=int, default=72, metavar="N", help="frames per video (default: %(default)s)")
-    parser.add_argument("--count", type=int, default=1, metavar="N", help="sequences (default: %(default)s)")
+    parser.add_argument(
+        "--frames",
+        type=int,
+        action=Bounded,
+        bounds=(1, 10**6),
+        default=72,
+        metavar="N",
+        help="frames per video (default: %(default)s)",
+    )
+    parser.add_argument(
+        "--count",
+        type=int,
+        action=Bounded,
+        bounds=(1, None),
+        default=1,
+        metavar="N",
+        help="sequences (default: %(default)s)",
+    )
     parser.add_argument("--masks", type=Path, metavar="MP4", help="also save a mask video")
-    parser.add_argument("--seed", type=int, default=0, metavar="N", help="random seed (default: %(default)s)")
+    parser.add_argument(
+        "--seed",
+        type=int,
+        action=Bounded,
+        bounds=(0, None),
+        default=0,
+        metavar="N",
+        help="random seed (default: %(default)s)",
+    )
     add_overwrite_argument(parser)
 
 
@@ -46,8 +70,6 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.synthetic.scene_sampler import SceneSampler
 
     size = _size(arguments.size)
-    if arguments.frames < 1 or arguments.count < 1:
-        raise InputError("--frames and --count: must be 1 or more")
     if bool(arguments.cutouts) != bool(arguments.backgrounds):
         raise InputError("--cutouts, --backgrounds: need each other; use both or neither")
     sampler = SceneSampler(arguments.cutouts, arguments.backgrounds) if arguments.cutouts else None
@@ -75,6 +97,6 @@ def _size(text: str) -> tuple[int, int]:
     from isomer.errors import InputError
 
     width, _, height = text.partition("x")
-    if not (width.isdecimal() and height.isdecimal() and min(int(width), int(height)) >= 16):
-        raise InputError(f"--size {text}: must be WIDTHxHEIGHT, each 16 or more; use for instance 854x480")
+    if not (width.isdecimal() and height.isdecimal() and all(16 <= float(side) <= 8192 for side in (width, height))):
+        raise InputError(f"--size {text}: must be WIDTHxHEIGHT, each 16 to 8192; use for instance 854x480")
     return int(width), int(height)

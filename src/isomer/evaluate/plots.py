@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -10,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.datasets.masks import Mask
-from isomer.errors import require
+from isomer.errors import printable, require
 from isomer.evaluate.reading import PredictionReader
 from isomer.evaluate.results import Evaluation
 from isomer.files import atomic_path
@@ -31,32 +32,45 @@ def save_plots(evaluation: Evaluation, folder: str | Path) -> list[Path]:
     require("plots", "plots", "matplotlib")
     import matplotlib
 
-    matplotlib.use("agg")
-    import matplotlib.pyplot as plt
-
     written: list[Path] = []
-
-    def write(name: str, figure: Any) -> None:
-        path = Path(folder) / f"{name}.png"
-        with atomic_path(path) as temporary:
-            figure.savefig(temporary, dpi=150)
-        plt.close(figure)
-        written.append(path)
-
-    for measure in evaluation.measures:
-        write(f"{measure}-bars", _bars(plt, evaluation, measure))
-    first = evaluation.measures[0]
-    for sequence in dict.fromkeys(name for result in evaluation.methods.values() for name in result.sequences):
-        write(f"{first}-{sequence}", _timeline(plt, evaluation, first, sequence))
-    if next(iter(evaluation.methods.values())).curves:
-        write("curves", _curves(plt, evaluation))
-    for method in evaluation.methods:
-        name = method.replace("/", "_").replace("\\", "_")
-        write(f"worst-{name}", _worst(plt, evaluation, first, method))
+    with matplotlib.rc_context({"text.parse_math": False, "text.usetex": False}):  # names may contain $
+        for name, figure in _draw_plots(evaluation):
+            written.append(Path(folder) / f"{name}.png")
+            with atomic_path(written[-1]) as temporary:
+                figure.savefig(temporary, dpi=150)
     return written
 
 
-def _bars(plt: Any, evaluation: Evaluation, measure: str) -> Any:
+def _draw_plots(evaluation: Evaluation) -> Iterator[tuple[str, Any]]:
+    """Yield the name and the figure of each plot."""
+    for measure in evaluation.measures:
+        yield f"{measure}-bars", _bars(evaluation, measure)
+    first = evaluation.measures[0]
+    for sequence in dict.fromkeys(name for result in evaluation.methods.values() for name in result.sequences):
+        yield f"{first}-{sequence}", _timeline(evaluation, first, sequence)
+    if next(iter(evaluation.methods.values())).curves:
+        yield "curves", _curves(evaluation)
+    for method in evaluation.methods:
+        name = method.replace("/", "_").replace("\\", "_")
+        yield f"worst-{name}", _worst(evaluation, first, method)
+
+
+def _subplots(size: tuple[float, float], rows: int = 1, columns: int = 1) -> tuple[Any, list[Any]]:
+    """Return a figure and its axes, without pyplot, whose backend and open figures are those of the user."""
+    from matplotlib.figure import Figure
+
+    figure = Figure(figsize=size, layout="constrained")
+    return figure, list(figure.subplots(rows, columns, squeeze=False).flat)
+
+
+def _add_legend(target: Any, artists: Sequence[Any], **options: Any) -> None:
+    """Add a legend of all artists; matplotlib would leave out the labels that begin with an underscore."""
+    legend = target.legend(artists, [""] * len(artists), fontsize=8, **options)
+    for text, artist in zip(legend.get_texts(), artists, strict=True):
+        text.set_text(printable(artist.get_label()))
+
+
+def _bars(evaluation: Evaluation, measure: str) -> Any:
     """Draw the mean of a measure, one group of bars per sequence, best sequence first."""
     column = _column(evaluation, measure)
     methods = evaluation.methods
@@ -66,14 +80,12 @@ def _bars(plt: Any, evaluation: Evaluation, measure: str) -> Any:
     )
     level = np.array([np.nanmean(column) if not np.isnan(column).all() else 0.0 for column in scores.T])
     order = np.argsort(level if measure in _LOWER_IS_BETTER else -level, kind="stable")
-    figure, axes = plt.subplots(
-        figsize=(max(6.0, 0.35 * len(names) * (len(methods) + 1) + 1), 4.5), layout="constrained"
-    )
+    figure, (axes,) = _subplots((max(6.0, 0.35 * len(names) * (len(methods) + 1) + 1), 4.5))
     width = 0.8 / len(methods)
     for index, (method, result) in enumerate(methods.items()):
         label = f"{method} (mean {result.mean[column]:.3f})"
         axes.bar(np.arange(len(names)) + (index + 0.5) * width - 0.4, scores[index][order], width, label=label)
-    axes.set_xticks(np.arange(len(names)), [names[i] for i in order], rotation=45, ha="right")
+    axes.set_xticks(np.arange(len(names)), [printable(names[i]) for i in order], rotation=45, ha="right")
     better = "lower" if measure in _LOWER_IS_BETTER else "higher"
     axes.set_ylabel(f"{column} ({better} is better)")
     axes.grid(axis="y", alpha=0.3)
@@ -81,9 +93,9 @@ def _bars(plt: Any, evaluation: Evaluation, measure: str) -> Any:
     return _finish(figure, axes, evaluation)
 
 
-def _timeline(plt: Any, evaluation: Evaluation, measure: str, sequence: str) -> Any:
+def _timeline(evaluation: Evaluation, measure: str, sequence: str) -> Any:
     """Draw a measure over the frames of one sequence."""
-    figure, axes = plt.subplots(figsize=(8, 4), layout="constrained")
+    figure, (axes,) = _subplots((8, 4))
     methods = evaluation.methods.items()
     results = {method: result.sequences[sequence] for method, result in methods if sequence in result.sequences}
     names = max((result.frames for result in results.values()), key=len)
@@ -94,23 +106,21 @@ def _timeline(plt: Any, evaluation: Evaluation, measure: str, sequence: str) -> 
         x = [positions.get(name, np.nan) for name in result.frames]
         axes.plot(x, result.values[measure], marker=".", markersize=4, linewidth=1.2, label=label)
     shown = np.unique(np.linspace(0, len(names) - 1, 10).round().astype(int))
-    axes.set_xticks(shown, [names[i] for i in shown])
-    axes.set_xlabel(f"frame of {sequence}")
+    axes.set_xticks(shown, [printable(names[i]) for i in shown])
+    axes.set_xlabel(f"frame of {printable(sequence)}")
     axes.set_ylabel(measure)
     axes.set_ylim(0, None if measure in _LOWER_IS_BETTER else 1.02)
     axes.grid(alpha=0.3)
     return _finish(figure, axes, evaluation)
 
 
-def _curves(plt: Any, evaluation: Evaluation) -> Any:
+def _curves(evaluation: Evaluation) -> Any:
     """Draw precision against recall, and F and E against the threshold."""
     curves = next(iter(evaluation.methods.values())).curves
     panels = ["precision"] * ("precision" in curves) + [name for name in ("Fbeta", "E") if name in curves]
-    figure, all_axes = plt.subplots(
-        1, len(panels), figsize=(4.5 * len(panels), 4.5), layout="constrained", squeeze=False
-    )
+    figure, all_axes = _subplots((4.5 * len(panels), 4.5), 1, len(panels))
     thresholds = np.arange(255, -1, -1)
-    for panel, axes in zip(panels, all_axes[0], strict=True):
+    for panel, axes in zip(panels, all_axes, strict=True):
         for method, result in evaluation.methods.items():
             if panel == "precision":
                 axes.plot(result.curves["recall"], result.curves["precision"], label=method)
@@ -120,12 +130,12 @@ def _curves(plt: Any, evaluation: Evaluation) -> Any:
         axes.set_ylabel(panel)
         axes.set_ylim(0, 1.02)
         axes.grid(alpha=0.3)
-        axes.legend(fontsize=8, loc="lower left" if panel == "precision" else "lower center")
+        _add_legend(axes, axes.lines, loc="lower left" if panel == "precision" else "lower center")
     figure.suptitle(_caption(evaluation), fontsize=9)
     return figure
 
 
-def _worst(plt: Any, evaluation: Evaluation, measure: str, method: str) -> Any:
+def _worst(evaluation: Evaluation, measure: str, method: str) -> Any:
     """Draw the worst frames of a method."""
     ranked = sorted(
         (value if measure in _LOWER_IS_BETTER else -value, sequence, index)
@@ -135,19 +145,16 @@ def _worst(plt: Any, evaluation: Evaluation, measure: str, method: str) -> Any:
     )[::-1][:_WORST]
     columns = 4
     rows = max(1, -(-len(ranked) // columns))
-    figure, all_axes = plt.subplots(
-        rows, columns, figsize=(3.2 * columns, 2.15 * rows + 0.6), layout="constrained", squeeze=False
-    )
-    for axes in all_axes.flat:
+    figure, all_axes = _subplots((3.2 * columns, 2.15 * rows + 0.6), rows, columns)
+    for axes in all_axes:
         axes.axis("off")
-    for axes, (_, sequence, index) in zip(all_axes.flat, ranked, strict=False):
+    for axes, (_, sequence, index) in zip(all_axes, ranked, strict=False):
         one = evaluation.methods[method].sequences[sequence]
         axes.imshow(_draw_errors(one.files[index][0], one.annotations.read(one.frames[index])))
-        axes.set_title(f"{sequence} {one.frames[index]}   {measure} {one.values[measure][index]:.3f}", fontsize=9)
-    figure.suptitle(
-        f"{method}: worst frames by {measure}; blue found, red missed, orange falsely found. {_caption(evaluation)}",
-        fontsize=10,
-    )
+        title = f"{sequence} {one.frames[index]}   {measure} {one.values[measure][index]:.3f}"
+        axes.set_title(printable(title), fontsize=9)
+    title = f"{method}: worst frames by {measure}; blue found, red missed, orange falsely found. {_caption(evaluation)}"
+    figure.suptitle(printable(title), fontsize=10)
     return figure
 
 
@@ -177,7 +184,7 @@ def _column(evaluation: Evaluation, measure: str) -> str:
 
 def _finish(figure: Any, axes: Any, evaluation: Evaluation) -> Any:
     axes.set_title(_caption(evaluation), fontsize=9)
-    figure.legend(fontsize=8, loc="outside lower center", ncols=4)
+    _add_legend(figure, [*axes.containers, *axes.lines], loc="outside lower center", ncols=4)
     return figure
 
 
