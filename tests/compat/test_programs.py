@@ -20,6 +20,8 @@ ROOT = Path(__file__).resolve().parents[2]
 PROGRAMS = sorted(path for path in Path(__file__).with_name("programs").iterdir() if path.suffix in (".py", ".sh"))
 CLIP = "synth clip.mp4 --size 320x192 --frames 12"  # the command by which most programs begin
 TIMEOUT = 900  # seconds per program; the longest takes 150 on two idle cores
+# These take up to a minute each, so only `.ci/run compat` runs them.
+SLOW = re.compile(r"r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)")
 MISSING_EXTRA = re.compile(r"[\w.]+: needs \w+; .*pip install .*|No module named '(?!isomer)[\w.]+'")
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="the programs are for POSIX systems")
@@ -76,6 +78,8 @@ def path(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.name)
 def test_program_works(program: Path, path: str, tmp_path_factory: pytest.TempPathFactory) -> None:
+    if SLOW.match(program.name) and not os.environ.get("ISOMER_ALL_PROGRAMS"):
+        pytest.skip("slow; set ISOMER_ALL_PROGRAMS=1")
     code, output = run_program(program, path, tmp_path_factory.getbasetemp() / "cache")
     if code == 0:
         return

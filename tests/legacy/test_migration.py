@@ -1,0 +1,40 @@
+"""Projects of format 1 give the masks that they gave, and their files are never destroyed."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from isomer.masks import iou
+from isomer.media.images.files import read_gray
+from isomer.pipeline import add_corrections, segment_video
+from isomer.results.project import read_project
+
+STORED = Path(__file__).parents[1] / "compat/stored/r3"
+
+
+def read_masks(project: Path) -> np.ndarray:
+    [folder] = segment_video(project, project.with_name("out"), formats=["masks"]).outputs
+    return np.stack([read_gray(path) > 0 for path in sorted(folder.iterdir())])
+
+
+def test_a_project_is_migrated_once_and_its_files_stay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copy(STORED / "cars.mp4", tmp_path)
+    project = Path(shutil.copy(STORED / "project/held.isomer.json", tmp_path))
+    files = [project, Path(shutil.copy(STORED / "project/maps.isomer.zip", tmp_path / "held.isomer.zip"))]
+    original = [file.read_bytes() for file in files]
+    held, plain = (read_gray(STORED / f"masks/{name}.png").reshape(-1, 180, 320) > 0 for name in ("held", "project"))
+    assert min(map(iou, read_masks(project), held)) > 0.96
+    assert [file.read_bytes() for file in files] == original
+
+    monkeypatch.setattr("isomer._legacy.migration.migrate", None)
+    with pytest.warns(UserWarning, match=r"earlier versions of Isomer open held\.format-1\.isomer\.json"):
+        add_corrections(project, undo=True)
+    assert [(tmp_path / f"held.format-1.isomer.{suffix}").read_bytes() for suffix in ("json", "zip")] == original
+    shutil.rmtree(project.with_suffix(".cache"))
+    while read_project(project).corrections:
+        add_corrections(project, undo=True)
+    assert min(map(iou, read_masks(project), plain)) > 0.96
