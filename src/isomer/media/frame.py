@@ -33,6 +33,9 @@ class Frame:
         duration: Seconds until the next frame, or until the end of the last one; 0 if unknown.
         load_image16: Returns the image with 16 bits per channel; None if `image` has all bits, or they were not
             requested.
+        input_alpha: Alpha of the input, uint8 [H, W]; None if it is opaque.
+        load_highlights: Returns the linear light above the white of `load_image16`, float32 RGB [H, W, 3]; None unless
+            the frame is an EXR image and more than 8 bits were requested.
     """
 
     index: int
@@ -41,6 +44,8 @@ class Frame:
     name: str
     duration: float = 0.0
     load_image16: Callable[[], Image16] | None = field(default=None, repr=False)
+    input_alpha: NDArray[np.uint8] | None = field(default=None, repr=False, kw_only=True)
+    load_highlights: Callable[[], NDArray[np.float32]] | None = field(default=None, repr=False, kw_only=True)
 
 
 class Presentation(NamedTuple):

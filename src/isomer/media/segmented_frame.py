@@ -43,7 +43,10 @@ class SegmentedFrame(Frame):
         labels: LabelMap | None = None,
         alpha: NDArray[np.float32] | None = None,
     ) -> SegmentedFrame:
-        """Return a frame with its maps."""
+        """Return a frame with its maps; what is transparent in the input is no object."""
+        if frame.input_alpha is not None and frame.input_alpha.shape == probability.shape:
+            is_visible = frame.input_alpha > 0
+            probability, labels = probability * is_visible, None if labels is None else labels * is_visible
         return cls(**{**vars(frame), "probability": probability, "labels": labels, "alpha": alpha})
 
     @classmethod

@@ -44,15 +44,34 @@ def _decode_picture(data: bytes, codec: str, max_pixels: int) -> VideoFrame:
     return pictures[0]
 
 
+def decode_highlights(data: bytes, max_pixels: int) -> NDArray[np.float32]:
+    """Return the light above 1 of an EXR image that is known to decode, RGB [H, W, 3], not premultiplied."""
+    picture = _decode_picture(data, "exr", max_pixels)
+    if "f32" not in picture.format.name and "f16" not in picture.format.name:  # integers
+        return np.zeros((picture.height, picture.width, 3), np.float32)
+    return np.asarray(np.clip(_to_light(picture)[..., :3], 1, np.finfo(np.float16).max) - 1, np.float32)
+
+
+def _to_light(picture: VideoFrame) -> NDArray[np.float32]:
+    """Return a frame of planar floats as RGB or RGBA, not premultiplied. FFmpeg's conversions would clip it at 1."""
+    dtype = np.dtype(np.float16 if "f16" in picture.format.name else np.float32)
+    planes = [
+        np.frombuffer(plane, dtype).reshape(-1, plane.line_size // dtype.itemsize)[: picture.height, : picture.width]
+        for plane in picture.planes
+    ]
+    order = (2, 0, 1, 3)[: len(planes)] if len(planes) > 2 else (0, 0, 0, 1)[: len(planes) + 2]  # GBRA, or gray
+    light = np.nan_to_num(np.dstack([planes[index] for index in order])).astype(np.float32)
+    if light.shape[2] == 4:
+        with np.errstate(over="ignore"):
+            light[..., :3] /= np.maximum(light[..., 3:], 1e-6)
+    return light
+
+
 def _to_array(picture: VideoFrame) -> NDArray[Any]:
     components = picture.format.components
     has_alpha = any(component.is_alpha for component in components)
     if "f32" in picture.format.name or "f16" in picture.format.name:  # linear light, premultiplied
-        pixels = picture.reformat(format="gbrapf32le" if has_alpha else "gbrpf32le", threads=1).to_ndarray()
-        light = np.array(pixels, np.float32)
-        if has_alpha:
-            light[..., :3] /= np.maximum(light[..., 3:], 1e-6)
-        codes = np.clip(light, 0, 1)
+        codes = np.clip(_to_light(picture), 0, 1)
         codes[..., :3] = encode_srgb(codes[..., :3])
         image: NDArray[Any] = np.rint(codes * 65535).astype(np.uint16)
     else:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import struct
+import warnings
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +20,8 @@ from isomer.files import atomic_path, report_write_errors
 from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_targa
 from isomer.media.images import png
 from isomer.media.images.color import SRGB, ColorSpace, Image16
-from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_with_ffmpeg
+from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg
+from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
 
 WRITABLE_SUFFIXES = frozenset({".bmp", ".jpeg", ".jpg", ".png", ".webp"})
@@ -34,6 +36,7 @@ MAX_PIXELS = VideoOptions.max_pixels
 """Default maximum number of pixels of an image or a frame: 8192 x 8192, 200 MB as RGB."""
 
 _SLOW_FORMATS = FFMPEG_FORMATS | {"tiff"}
+_PNG_ALPHA = 4  # bit of the color type
 
 
 _BITS = np.arange(22)[:, None] >> np.arange(3)  # bits of each index, shifted for red, green and blue
@@ -52,9 +55,30 @@ def read_bytes(path: str | Path, max_size: int = -1) -> bytes:
 
 
 def read_image(path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8]:
-    """Read an image as contiguous uint8 RGB [H, W, 3], turned upright by its EXIF orientation."""
-    image = _decode(read_bytes(path), cv2.IMREAD_COLOR, path, max_pixels)
-    return np.ascontiguousarray(image[..., ::-1], np.uint8)
+    """Read an image as contiguous uint8 sRGB [H, W, 3], turned upright by its EXIF orientation."""
+    data = read_bytes(path)
+    image = _decode(data, cv2.IMREAD_COLOR, path, max_pixels)
+    return to_srgb(np.ascontiguousarray(image[..., ::-1], np.uint8), data, path)
+
+
+def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8] | None:
+    """Read the alpha of an image whose upright shape is known, uint8 [H, W]; None if it is opaque."""
+    head = read_bytes(path, HEAD_BYTES)
+    if header := png.read_header(head):
+        if not header.color_type & _PNG_ALPHA and b"tRNS" not in head:
+            return None
+    elif detect_image(head) not in ("exr", "tiff") and head[8:12] != b"WEBP" and not may_be_targa(head):
+        return None
+    stored = decode_unchanged(read_bytes(path), path, max_pixels)
+    if stored.shape != (*shape[:2], 4) or stored.dtype.kind != "u":
+        return None
+    alpha = np.ceil(stored[..., 3] / (np.iinfo(stored.dtype).max // 255)).astype(np.uint8)  # 0 only if it is hidden
+    return alpha if alpha.min() < 255 else None
+
+
+def read_highlights(path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.float32]:
+    """Read the linear light above 1 of an EXR image, which `read_image16` clips: RGB [H, W, 3]."""
+    return decode_highlights(read_bytes(path), max_pixels)
 
 
 def is_still_image(path: Path) -> bool:
@@ -74,7 +98,11 @@ def has_16_bits(path: str | Path) -> bool:
 
 def read_image16(path: str | Path, max_pixels: int = MAX_PIXELS) -> Image16:
     """Read an image with 16 bits per channel."""
-    stored = decode_unchanged(read_bytes(path), path, max_pixels)
+    data = read_bytes(path)
+    if has_profile(data):
+        warnings.warn(f"{Path(path).parent}: images with a color profile become sRGB with 8 bits", stacklevel=2)
+        return Image16(read_image(path, max_pixels) * np.uint16(257), SRGB)
+    stored = decode_unchanged(data, path, max_pixels)
     stored = stored if stored.dtype == np.uint16 else stored.astype(np.uint16) * np.uint16(257)
     channels = np.atleast_3d(stored)[..., 2::-1]
     image = np.ascontiguousarray(np.broadcast_to(channels[..., :3], (*stored.shape[:2], 3)), np.uint16)

@@ -19,7 +19,9 @@ from isomer.media.images.files import (
     MAX_PIXELS,
     has_16_bits,
     image_size,
+    read_alpha,
     read_bytes,
+    read_highlights,
     read_image,
     read_image16,
 )
@@ -69,7 +71,17 @@ class FolderSource:
         image = read_image(file, self._max_pixels)
         self._check_size(file, (image.shape[1], image.shape[0]))  # not all headers state it
         load_image16 = partial(read_image16, file, self._max_pixels) if self._deep and has_16_bits(file) else None
-        return Frame(index, image, float(index / self.fps), file.stem, float(1 / self.fps), load_image16)
+        is_exr = load_image16 is not None and detect_image(read_bytes(file, 64)) == "exr"
+        return Frame(
+            index,
+            image,
+            float(index / self.fps),
+            file.stem,
+            float(1 / self.fps),
+            load_image16,
+            input_alpha=read_alpha(file, image.shape, self._max_pixels),
+            load_highlights=partial(read_highlights, file, self._max_pixels) if is_exr else None,
+        )
 
     def _check_size(self, file: Path, size: tuple[int, int]) -> None:
         if size != self.size:

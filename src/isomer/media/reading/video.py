@@ -11,6 +11,7 @@ from functools import cached_property, partial
 from pathlib import Path
 
 import av
+import numpy as np
 from av import CodecContext, Packet, VideoCodecContext, VideoFrame, VideoStream
 from av.codec.context import ThreadType
 from av.container import InputContainer
@@ -59,8 +60,8 @@ class VideoSource:
     later frames are scaled to the first. Damage is not fatal: what can be decoded is yielded, then a
     `DamagedVideoWarning` is issued.
 
-    With `alpha`, the images are RGBA, uint8 [H, W, 4]; without, alpha is ignored. `open_frames` explains the other
-    arguments.
+    With `alpha`, the images are RGBA, uint8 [H, W, 4]; without, alpha is `Frame.input_alpha`. `open_frames` explains
+    the other arguments.
 
     Attributes:
         has_alpha: Whether the video has an alpha channel.
@@ -139,7 +140,7 @@ class VideoSource:
 
     def _read(self, entry: EntryPoint | None, first_index: int, first_time: float) -> Iterator[Frame]:
         """Decode from an entry point or from the start; yield the frames from an index and a time on."""
-        to_rgb = RGBConverter(*self._decoded_size, alpha=self._alpha)
+        to_rgb = RGBConverter(*self._decoded_size, alpha=self._alpha or self.has_alpha)
         timestamps = FrameTimestamps(self._time_base, self.fps)
         timestamps.skip(entry.earlier_stamps if entry else ())
         count = entry.index if entry else 0
@@ -176,7 +177,11 @@ class VideoSource:
 
     def _to_frame(self, to_rgb: RGBConverter, index: int, picture: VideoFrame, time: float, duration: float) -> Frame:
         load_image16 = partial(self._load_image16, picture) if self._has_16_bits else None
-        return Frame(index, self._geometry.apply(to_rgb(picture)), time, f"{index:05d}", duration, load_image16)
+        image, alpha = self._geometry.apply(to_rgb(picture)), None
+        if self.has_alpha and not self._alpha:
+            image, alpha = np.ascontiguousarray(image[..., :3]), np.ascontiguousarray(image[..., 3])
+            alpha = alpha if alpha.min() < 255 else None
+        return Frame(index, image, time, f"{index:05d}", duration, load_image16, input_alpha=alpha)
 
     def _load_image16(self, picture: VideoFrame) -> Image16:
         converter = RGBConverter(*self._decoded_size)
@@ -186,7 +191,7 @@ class VideoSource:
         self, container: InputContainer, stream: VideoStream, entry: EntryPoint | None = None
     ) -> Iterator[VideoFrame | None]:
         """Yield every frame that can be decoded, and None for a gap, also at the end of a truncated file."""
-        decoder = _create_decoder(stream, self._alpha)
+        decoder = _create_decoder(stream)
         truncation = TruncationCheck(container, stream)
         packets = read_packets(container, stream, truncation)
         if entry is not None:
@@ -271,10 +276,10 @@ def _from_entry(pictures: list[VideoFrame], entry: EntryPoint | None) -> list[Vi
     return [picture for picture in pictures if entry is None or not entry.follows(picture.pts)]
 
 
-def _create_decoder(stream: VideoStream, alpha: bool) -> VideoCodecContext:
-    """Return the decoder of the stream, or another one if that ignores the requested alpha channel."""
+def _create_decoder(stream: VideoStream) -> VideoCodecContext:
+    """Return the decoder of the stream, or another one if that ignores the alpha channel."""
     name = _ALPHA_DECODERS.get(stream.codec_context.name) if stream.metadata.get("alpha_mode") == "1" else None
-    if name is None or not alpha:
+    if name is None:
         return stream.codec_context
     decoder = CodecContext.create(name, "r")
     assert isinstance(decoder, VideoCodecContext)

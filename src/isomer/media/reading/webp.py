@@ -8,6 +8,7 @@ from fractions import Fraction
 from pathlib import Path
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 
 from isomer.errors import InputError
@@ -49,7 +50,7 @@ class WebPSource:
         warn_unused_fps(path, self.fps, fps)
 
     def __iter__(self) -> Iterator[Frame]:
-        canvas = np.zeros((self.size[1], self.size[0], 3), np.uint8)
+        canvas = np.zeros((self.size[1], self.size[0], 4), np.uint8)  # premultiplied
         time = 0
         for index, picture in enumerate(_read_pictures(self.path)):
             image = decode_unchanged(picture.data, f"{self.path}: frame {index}", self._max_pixels)
@@ -58,8 +59,12 @@ class WebPSource:
             if area.shape[:2] != (height, width):
                 raise InputError(f"{self.path}: frame {index} is damaged; save the file again")
             alpha = image[..., 3:] / np.float32(255)
-            area[:] = np.rint(alpha * image[..., 2::-1] + (1 - alpha) * (area * np.uint8(picture.blends)))
-            yield Frame(index, canvas.copy(), time / 1000, f"{index:05d}", picture.duration / 1000)
+            opaque = np.dstack((image[..., 2::-1], np.full((height, width), 255, np.uint8)))
+            area[:] = np.rint(alpha * opaque + (1 - alpha) * (area * np.uint8(picture.blends)))
+            input_alpha = canvas[..., 3].copy() if canvas[..., 3].min() < 255 else None
+            straight = canvas if input_alpha is None else cv2.cvtColor(canvas, cv2.COLOR_mRGBA2RGBA)
+            rgb = np.array(straight[..., :3], np.uint8)
+            yield Frame(index, rgb, time / 1000, f"{index:05d}", picture.duration / 1000, input_alpha=input_alpha)
             time += picture.duration
             if picture.is_cleared:
                 area[:] = 0

@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 from isomer.errors import ArgumentError, suggestion
 from isomer.files import suggest_file
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
-from isomer.media.images.files import MAX_PIXELS, is_still_image, read_image
+from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
 from isomer.media.reading.source import open_frames
 
@@ -139,7 +139,12 @@ def _repeat(source: FrameSource) -> Iterator[tuple[NDArray[np.uint8], float]]:
         start = end
         for frame in source:
             end = start + frame.time + (frame.duration or float(1 / source.fps))
-            yield frame.image, end
+            yield _on_black(frame.image, frame.input_alpha), end
+
+
+def _on_black(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> NDArray[np.uint8]:
+    """Return an RGB image without the colors that its alpha hides."""
+    return image if alpha is None else np.asarray(cv2.multiply(image, np.dstack([alpha] * 3), scale=1 / 255), np.uint8)
 
 
 def open_background(
@@ -161,7 +166,8 @@ def open_background(
         hint = suggest_file(path) or suggestion(str(background), [*_COLORS, "blur", "transparent"])
         raise ArgumentError("background", background, f"no such color or file{hint}; {remedy}")
     if path.is_file() and is_still_image(path):
-        return ImageBackground(read_image(path, max_pixels), fit, aspect, path)
+        image = read_image(path, max_pixels)
+        return ImageBackground(_on_black(image, read_alpha(path, image.shape, max_pixels)), fit, aspect, path)
     return VideoBackground(open_frames(path, max_pixels), fit, aspect)
 
 

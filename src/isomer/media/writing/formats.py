@@ -24,8 +24,8 @@ from isomer.media.writing.animations import open_gif, open_transparent_gif, open
 from isomer.media.writing.background import BUILT_IN_BACKGROUNDS, Background, TransparentBackground
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.image_folders import (
+    EXRFolderWriter,
     PNGZipWriter,
-    open_exr_folder,
     open_png16_folder,
     open_png_folder,
     open_tiff_folder,
@@ -144,7 +144,7 @@ OUTPUT_FORMATS = {
         premultiplied=partial(open_tiff_folder, premultiplied=True),
     ),
     "exr": OutputFormat(
-        render_cutout16, open_exr_folder, "_exr", "folder of OpenEXR images of the object, in linear light"
+        render_cutout16, EXRFolderWriter, "_exr", "folder of OpenEXR images of the object, in linear light"
     ),
     "composite": OutputFormat(
         render_composite, open_h264, "_composite.mp4", "H.264 video of the object over a background"

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.files import FileTransaction
 from isomer.media.detection import is_written_by_isomer
@@ -86,16 +87,19 @@ def open_png16_folder(path: Path, source: Source, transaction: FileTransaction) 
     return open_png_folder(path, source, transaction, encode=encode)
 
 
-def open_exr_folder(path: Path, source: Source, transaction: FileTransaction) -> ImageFolderWriter:
-    """Open a folder of OpenEXR images: linear light of BT.709, in which 1 is the white of SDR, premultiplied."""
-    color_space, aspect = get_source_color_space(source), float(pixel_aspect(source))
+class EXRFolderWriter(ImageFolderWriter):
+    """Writes OpenEXR images: linear light of BT.709, in which 1 is the white of SDR, premultiplied."""
 
-    def encode(image: Pixels) -> bytes:
-        light = linear_light(np.ascontiguousarray(image[..., :3]), color_space)
+    def __init__(self, path: Path, source: Source, transaction: FileTransaction) -> None:
+        encode = partial(exr.encode, pixel_aspect=float(pixel_aspect(source)))
+        super().__init__(path, source, transaction, ".exr", encode)
+
+    def _write_image(self, frame: Frame, image: NDArray[Any]) -> None:
+        light = linear_light(np.ascontiguousarray(image[..., :3]), get_source_color_space(self._source))
+        if frame.load_highlights is not None:
+            light += frame.load_highlights()
         alpha = image[..., 3:].astype(np.float32) / np.iinfo(image.dtype).max
-        return exr.encode(np.concatenate((light * alpha, alpha), axis=2), aspect)
-
-    return ImageFolderWriter(path, source, transaction, ".exr", encode)
+        super()._write_image(frame, np.concatenate((light * alpha, alpha), axis=2))
 
 
 def open_tiff_folder(

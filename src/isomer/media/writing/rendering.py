@@ -76,7 +76,15 @@ def render_labels_and_probabilities(frame: SegmentedFrame, options: RenderOption
 
 
 def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
-    """Return the alpha channel: the matte if there is one, else the probability around the threshold, made steeper."""
+    """Return the alpha channel: that of the object times that of the input."""
+    alpha = _render_object_alpha(frame, options)
+    if frame.input_alpha is None:
+        return alpha
+    return np.asarray(cv2.multiply(alpha, frame.input_alpha, scale=1 / 255), np.uint8)
+
+
+def _render_object_alpha(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
+    """Return the matte if there is one, else the probability around the threshold, made steeper."""
     if frame.alpha is not None:
         alpha = cv2.convertScaleAbs(frame.alpha, alpha=255)
     else:
@@ -91,13 +99,20 @@ def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.ui
 
 def render_cutout(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the object as RGBA; transparent pixels far from it are black, which compresses well."""
-    return cut_out(frame.image, render_matte(frame, options))
+    return _cut_out(frame, options, frame.image)
 
 
 def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the same with all bits of the source, in its color space."""
     image = frame.image if frame.load_image16 is None else frame.load_image16().image
-    return cut_out(image, render_matte(frame, options))
+    return _cut_out(frame, options, image)
+
+
+def _cut_out(frame: SegmentedFrame, options: RenderOptions, image: Pixels) -> Pixels:
+    cutout = cut_out(image, _render_object_alpha(frame, options))
+    if frame.input_alpha is not None:  # afterward, because no background has to be removed from the input's colors
+        cutout[..., 3] = np.rint(cutout[..., 3] * (frame.input_alpha / np.float32(255)))
+    return cutout
 
 
 def premultiply(render: Renderer) -> Renderer:
@@ -130,7 +145,7 @@ def _render_over_background(
     alpha = render_matte(frame, options)
     background = options.background.render(image, frame.time, alpha)
     if background is None:
-        return cut_out(image, alpha)
+        return _cut_out(frame, options, image)
     return place_over(
         image, alpha, background if background.dtype == image.dtype else from_sdr(background, color_space)
     )

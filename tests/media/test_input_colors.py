@@ -1,0 +1,107 @@
+"""Color profiles, light above white, and the alpha of inputs."""
+
+from __future__ import annotations
+
+import struct
+from pathlib import Path
+
+import av
+import numpy as np
+import pytest
+from PIL import Image, ImageCms
+
+from isomer.media import open_frames
+from isomer.media.convert import convert_masks
+from isomer.media.images import exr
+from isomer.media.images.files import read_image, read_image16
+
+SRGB = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
+SWAPPED = SRGB.replace(b"rXYZ", b"xXYZ").replace(b"bXYZ", b"rXYZ").replace(b"xXYZ", b"bXYZ")
+"""A profile in which the first channel is blue and the third red."""
+
+
+def write_full_masks(folder: Path) -> Path:
+    folder.mkdir()
+    for index in range(2):
+        Image.new("L", (32, 16), 255).save(folder / f"{index:05d}.png")
+    return folder
+
+
+@pytest.mark.parametrize("suffix", [".jpg", ".png", ".tiff", ".webp"])
+def test_color_profiles_are_applied(tmp_path: Path, suffix: str) -> None:
+    path = tmp_path / f"photo{suffix}"
+    for profile, expected in ((SRGB, (200, 90, 30)), (SWAPPED, (30, 90, 200))):
+        Image.new("RGB", (16, 16), (200, 90, 30)).save(path, icc_profile=profile, quality=95)
+        np.testing.assert_allclose(read_image(path)[8, 8], expected, atol=3)
+    with pytest.warns(UserWarning, match="become sRGB with 8 bits"):
+        np.testing.assert_allclose(read_image16(path).image[8, 8] / 257, expected, atol=3)
+
+
+def test_a_damaged_profile_is_ignored_with_a_warning(tmp_path: Path) -> None:
+    Image.new("RGB", (16, 16), (200, 90, 30)).save(tmp_path / "photo.png", icc_profile=SWAPPED[:150])
+    with pytest.warns(UserWarning, match="color profile is damaged"):
+        assert read_image(tmp_path / "photo.png")[8, 8].tolist() == [200, 90, 30]
+
+
+def test_cmyk_is_converted_by_its_profile(tmp_path: Path) -> None:
+    """In this profile, any mixture of inks without black is a gray of L* = 50."""
+    identity = struct.pack(">9i", *(65536 * np.eye(3, dtype=int)).ravel())
+    table = b"mft1" + bytes([0, 0, 0, 0, 4, 3, 2, 0]) + identity
+    table += bytes(range(256)) * 4 + bytes([128, 128, 128, 0, 128, 128] * 8) + bytes(range(256)) * 3
+    header = struct.pack(">I4xI12s12x4s88x", 144 + len(table), 0x02100000, b"prtrCMYKLab ", b"acsp")
+    profile = header + struct.pack(">I4sII", 1, b"A2B0", 144, len(table)) + table
+    Image.new("CMYK", (16, 16), (255, 0, 0, 0)).save(tmp_path / "print.jpg", icc_profile=profile)
+    np.testing.assert_allclose(read_image(tmp_path / "print.jpg")[8, 8], [119] * 3, atol=3)
+
+
+def test_exr_keeps_light_above_white_and_its_alpha(tmp_path: Path) -> None:
+    (tmp_path / "plate").mkdir()
+    light = np.full((16, 32, 4), (0.18, 0.18, 0.18, 1), np.float32)
+    light[:, :8], light[:, 8:16] = (60, 4, 0.5, 1), (3, 2, 0.1, 0.5)
+    for index in range(2):
+        (tmp_path / "plate" / f"{index:05d}.exr").write_bytes(exr.encode(light))
+    convert_masks(write_full_masks(tmp_path / "masks"), tmp_path / "out", formats=["exr"], video=tmp_path / "plate")
+    with av.open(str(tmp_path / "out" / "00000.exr")) as file:
+        picture = next(file.decode(video=0))
+    dtype = np.float16 if "f16" in picture.format.name else np.float32
+    green, blue, red, alpha = (np.frombuffer(plane, dtype).reshape(16, -1)[:, :32] for plane in picture.planes)
+    np.testing.assert_allclose(np.dstack((red, green, blue, alpha)), light, rtol=0.02)
+
+
+def keyed_image() -> np.ndarray:
+    image = np.full((16, 32, 4), (220, 30, 30, 255), np.uint8)
+    image[:, :8], image[:, 8:16, 3] = (0, 255, 0, 0), 128
+    return image
+
+
+@pytest.mark.parametrize("name", ["frames", "clip.mov", "clip.webm", "clip.webp"])
+def test_what_is_transparent_in_the_input_stays_so(tmp_path: Path, name: str) -> None:
+    path, images = tmp_path / name, [keyed_image(), keyed_image()[:, ::-1].copy()]
+    if name == "frames":
+        path.mkdir()
+        for index, image in enumerate(images):
+            Image.fromarray(image).save(path / f"{index:05d}.png")
+    elif name == "clip.webp":
+        Image.fromarray(images[0]).save(path, save_all=True, append_images=[Image.fromarray(images[1])], lossless=True)
+    else:
+        codec, pixel_format = ("qtrle", "argb") if name == "clip.mov" else ("libvpx-vp9", "yuva420p")
+        with av.open(str(path), "w") as file:
+            stream = file.add_stream(codec, rate=25, width=32, height=16, pix_fmt=pixel_format)
+            for image in images:
+                file.mux(stream.encode(av.VideoFrame.from_ndarray(image, "rgba")))
+            file.mux(stream.encode(None))
+    convert_masks(write_full_masks(tmp_path / "masks"), tmp_path / "out", formats=["cutouts"], video=path)
+    alpha = np.array(Image.open(tmp_path / "out" / "00000.png"))[8, [3, 12, 24], 3]
+    np.testing.assert_allclose(alpha, [0, 128, 255], atol=6)
+    assert next(iter(open_frames(path))).image.shape == (16, 32, 3)
+
+
+def test_hidden_colors_of_a_background_stay_hidden(tmp_path: Path) -> None:
+    Image.fromarray(keyed_image()).save(tmp_path / "logo.png")
+    masks = tmp_path / "masks"
+    masks.mkdir()
+    for index in range(2):
+        Image.fromarray(np.pad(np.full((2, 2), 255, np.uint8), ((14, 0), (30, 0)))).save(masks / f"{index:05d}.png")
+    convert_masks(masks, tmp_path / "out", formats=["composites"], video=masks, background=tmp_path / "logo.png")
+    colors = np.array(Image.open(tmp_path / "out" / "00000.png"))[2, [3, 12, 20], :3]
+    np.testing.assert_allclose(colors, [(0, 0, 0), (110, 15, 15), (220, 30, 30)], atol=1)
