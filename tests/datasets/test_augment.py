@@ -8,7 +8,14 @@ from hypothesis import strategies as st
 from isomer.flow import DISFlow
 from isomer.synthetic.motion import Motion, similarity
 from isomer.synthetic.scene import Layer, Scene
-from isomer.training.augmentation import degrade, motion_blur_kernel, random_crop, warp_flow, warp_image
+from isomer.training.augmentation import (
+    degrade,
+    motion_blur_kernel,
+    random_crop,
+    random_object_point,
+    warp_flow,
+    warp_image,
+)
 
 seeds = st.integers(0, 2**32 - 1)
 
@@ -94,3 +101,14 @@ def test_motion_blur_kernel_is_a_line_with_sum_1(seed: int) -> None:
     assert len(x) >= 3
     spread = np.linalg.eigvalsh(np.cov(np.stack([x, y]).astype(float)))
     assert spread[0] < 0.5 < spread[1]
+
+
+@given(seeds, st.integers(40, 279), st.integers(40, 139))
+def test_crop_around_the_object_contains_it(seed: int, x: int, y: int) -> None:
+    """A tall crop has at most a third of the frame's width, so by chance it would mostly miss the object."""
+    rng, mask = np.random.default_rng(seed), np.zeros((180, 320), np.uint8)
+    assert random_object_point(rng, mask) is None
+    mask[y, x] = 255
+    column, row, _ = random_crop(rng, (320, 180), (54, 96), random_object_point(rng, mask)) @ (x, y, 1)
+    assert 0 <= column < 54
+    assert 0 <= row < 96

@@ -250,3 +250,28 @@ def test_pairs_have_all_temporal_steps(stills: Path, videos: Path) -> None:
         first, second = (int(Path(name).stem) for name in samples[i].sources)
         steps.add(second - first)
     assert steps == {1, 2, 3}
+
+
+def test_tall_samples_are_wide_ones_turned(stills: Path, videos: Path) -> None:
+    samples = create_samples(stills, videos, sizes=(128,), wide=0.5, tall=0.5)
+    assert {samples[4 * step].mask.shape for step in range(8)} == {(96, 160), (160, 96)}
+
+
+def test_still_samples_show_the_object_of_their_photograph(stills: Path) -> None:
+    """The objects of the photographs have values of 90 to 217, their backgrounds of 0 to 255."""
+    sampler = SceneSampler([stills], [stills / "backgrounds"])
+    resting = 0
+    for seed in range(20):
+        scene = sampler.still(np.random.default_rng(seed), (72, 128))
+        frame, mask = scene.render(0)
+        inside = frame[cv2.erode(mask, np.ones((7, 7), np.uint8)) > 0]
+        assert 90 <= inside.min() <= inside.max() <= 217
+        assert len(scene.sources) == 1
+        resting += np.abs(scene.flow(0, 1)).max() < 1e-3
+    assert 0 < resting < 20
+
+
+def test_still_selects_whole_photographs(stills: Path) -> None:
+    still, moving = (create_samples(stills, real=0.0, still=fraction) for fraction in (1.0, 0.0))
+    assert {len(still[i].sources) for i in range(12)} == {1}
+    assert max(len(moving[i].sources) for i in range(12)) > 1

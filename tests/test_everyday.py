@@ -1,0 +1,27 @@
+"""The script benchmarks/everyday.py."""
+
+from __future__ import annotations
+
+import cv2
+import everyday
+import numpy as np
+import pytest
+
+from isomer.synthetic.car_scene import draw_scene
+from isomer.synthetic.clip import SceneSource, write_clip
+
+
+def test_only_frames_with_a_true_mask_are_scored(tmp_path) -> None:
+    clip = tmp_path / "car.mp4"
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0)), 3), clip)
+    truth, half, empty = np.zeros((3, 480, 854), bool)
+    truth[100:200, 100:300] = half[100:200, 100:200] = True
+    (tmp_path / "car").mkdir()
+    for index in (0, 2):
+        cv2.imwrite(str(tmp_path / "car" / f"{index:05}.png"), truth * np.uint8(255))
+
+    score = everyday.score(clip, [truth, empty, half])
+
+    assert (score.j, score.worst) == pytest.approx((0.75, 0.5))
+    everyday.write_sheet(tmp_path / "sheet.png", [score.row] * 3)
+    assert cv2.imread(str(tmp_path / "sheet.png")).shape == (2 * 120, 12 * 160, 3)
