@@ -509,7 +509,7 @@ def test_large_frames_are_encoded_without_reordering(
 
 
 @pytest.mark.parametrize(
-    ("format_name", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_ks")]
+    ("format_name", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_aw")]
 )
 def test_frames_too_large_for_the_encoder_are_refused_at_once(clip: Path, format_name: str, codec: str) -> None:
     source = open_frames(clip)

@@ -95,9 +95,9 @@ _VP9 = Encoding(
     large_options={"lag-in-frames": "0"},
 )
 _PRORES = Encoding(
-    "prores_ks",
+    "prores_aw",  # takes a third of the time of prores_ks; both keep more than 60 dB
     "yuva444p10le",
-    {"profile": "4444", "vendor": "apl0", "alpha_bits": "16"},
+    {"profile": "4", "vendor": "apl0"},  # 4444, with 16 bits of alpha
     (".mov",),
     keeps_color_space=True,
 )

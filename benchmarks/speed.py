@@ -1,0 +1,123 @@
+"""Time and memory of cut-outs of HD video, in turn with other programs that do the same job or a part of it.
+
+    python benchmarks/speed.py CLIP ... --photo PHOTO [--mediapipe PYTHON] [--only background matte] [--pairs 3]
+
+The clips, videos or folders of JPEGs, are scaled up and joined. Each run is a new process and includes its start.
+Values are medians over the pairs; ratios of processor time are valid on a busy machine too, frames/s are not.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from statistics import median
+from typing import NamedTuple
+
+from isomer.media import open_frames
+
+_FFMPEG = "ffmpeg -v error -y"
+PEERS = {
+    "transcode": f"{_FFMPEG} -i {{video}} -c:v libx264 -preset superfast {{out}}.mp4",
+    "MediaPipe": "{mediapipe} {script} {video} {photo} {out}.mp4",
+    "VP9": f"{_FFMPEG} -i {{video}} -c:v libvpx-vp9 -pix_fmt yuva420p -deadline realtime -cpu-used 8 {{out}}.webm",
+    "ProRes": f"{_FFMPEG} -i {{video}} -c:v prores_aw -profile:v 4 -pix_fmt yuva444p10le {{out}}.mov",
+}
+"""Commands to compare with. The alpha that ffmpeg encodes is opaque."""
+
+
+class Job(NamedTuple):
+    """Arguments of `isomer segment`, the peer to compare with, and the size of the frames."""
+
+    arguments: str
+    peer: str
+    size: str = "1920x1080"
+
+
+_OVER_PHOTO = "--background {photo} -o {out}.mp4"
+JOBS = {
+    "background": Job(_OVER_PHOTO, "MediaPipe"),
+    "matte": Job(f"--edges matte {_OVER_PHOTO}", "MediaPipe"),
+    "overlay": Job("-o {out}.mp4", "transcode"),
+    "webm": Job("--format cutout -o {out}.webm", "VP9"),
+    "prores": Job("--format prores -o {out}.mov", "ProRes"),
+    "480p": Job("-o {out}.mp4", "transcode", "854x480"),
+    "fast": Job(f"--quality fast {_OVER_PHOTO}", "MediaPipe"),
+    "best": Job(f"--quality best {_OVER_PHOTO}", "MediaPipe"),
+    "4k": Job(_OVER_PHOTO, "transcode", "3840x2160"),
+}
+
+
+class CommandRun(NamedTuple):
+    """Time and memory of one run of a command."""
+
+    seconds: float  # wall-clock time
+    cpu_seconds: float  # processor time of all its threads and child processes
+    peak_mb: float  # peak memory of its main process
+
+
+def measure_command(command: list[str]) -> CommandRun:
+    """Run a command and return its time and memory."""
+    start = time.perf_counter()
+    process = subprocess.Popen(command)
+    _, status, usage = os.wait4(process.pid, 0)
+    seconds = time.perf_counter() - start
+    if status:
+        sys.exit(f"failed: {shlex.join(command)}")
+    return CommandRun(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+
+
+def join_clips(clips: list[Path], size: str, path: Path) -> None:
+    """Write the clips as one video of 30 frames per second, each scaled and cropped to a size."""
+    command, sides = _FFMPEG.split(), size.replace("x", ":")
+    for clip in clips:
+        command += ["-pattern_type", "glob", "-i", f"{clip}/*.jpg"] if clip.is_dir() else ["-i", str(clip)]
+    fit = f"scale={sides}:force_original_aspect_ratio=increase,crop={sides},setsar=1,format=yuv420p"
+    graph = "".join(f"[{index}:v]{fit}[v{index}];" for index in range(len(clips)))
+    graph += "".join(f"[v{index}]" for index in range(len(clips))) + f"concat={len(clips)},setpts=N/30/TB"
+    subprocess.run([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", path], check=True)
+
+
+def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
+    """Return the cells of a job's row; `paths` fills in the commands."""
+    peer = "transcode" if job.peer == "MediaPipe" and not paths["mediapipe"] else job.peer
+    ours, theirs = ([word.format(**paths) for word in line.split()] for line in (job.arguments, PEERS[peer]))
+    ours = [sys.executable, "-m", "isomer", "segment", str(paths["video"]), "-q", "--overwrite", *ours]
+    measure_command([*ours, "--end", "2"])  # fills the cache of compiled networks
+    runs = [(measure_command(ours), measure_command(theirs)) for _ in range(pairs)]
+    run, other = (CommandRun(*map(median, zip(*side, strict=True))) for side in zip(*runs, strict=True))
+    ratio = median(first.cpu_seconds / second.cpu_seconds for first, second in runs)
+    frames = open_frames(str(paths["video"])).count or 0
+    return (
+        f"{frames} | {frames / run.seconds:.1f} | {run.cpu_seconds:.1f} | {run.peak_mb:.0f} | "
+        f"{peer} | {other.cpu_seconds:.1f} | {other.peak_mb:.0f} | {ratio:.2f}"
+    )
+
+
+def main() -> None:
+    """Measure the jobs and print a row for each."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("clips", type=Path, nargs="+", help="videos, or folders of JPEGs")
+    parser.add_argument("--photo", type=Path, required=True, help="the new background")
+    parser.add_argument("--mediapipe", metavar="PYTHON", help="Python that has MediaPipe (default: a transcode)")
+    parser.add_argument("--only", nargs="+", choices=tuple(JOBS), default=list(JOBS), help="jobs to measure")
+    parser.add_argument("--pairs", type=int, default=3, help="runs of each job and of its peer")
+    arguments = parser.parse_args()
+    print("| job | frames | frames/s | processor s | peak MB | peer | processor s | peak MB | times the peer |")
+    print("|" + " --- |" * 9)
+    with tempfile.TemporaryDirectory() as folder:
+        paths = vars(arguments) | {"out": Path(folder, "out"), "script": Path(__file__).with_name("mediapipe_composite.py")}
+        for name in arguments.only:
+            video = Path(folder, f"{JOBS[name].size}.mp4")
+            if not video.exists():
+                join_clips(arguments.clips, JOBS[name].size, video)
+            print(f"| {name} | {measure_job(JOBS[name], paths | {'video': video}, arguments.pairs)} |", flush=True)
+
+
+if __name__ == "__main__":
+    main()
