@@ -111,7 +111,10 @@ def main() -> None:
     print("| job | frames | frames/s | processor s | peak MB | peer | processor s | peak MB | times the peer |")
     print("|" + " --- |" * 9)
     with tempfile.TemporaryDirectory() as folder:
-        paths = vars(arguments) | {"out": Path(folder, "out"), "script": Path(__file__).with_name("mediapipe_composite.py")}
+        paths = vars(arguments) | {
+            "out": Path(folder, "out"),
+            "script": Path(__file__).with_name("mediapipe_composite.py"),
+        }
         for name in arguments.only:
             video = Path(folder, f"{JOBS[name].size}.mp4")
             if not video.exists():

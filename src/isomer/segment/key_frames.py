@@ -14,6 +14,7 @@ from isomer.flow.interpolation import interpolate
 from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.segment.network_input import NetworkInput, PreparedFrame
+from isomer.timing import timed_items
 
 
 class KeyFrame(NamedTuple):
@@ -80,7 +81,7 @@ def interpolate_frames(
         neighbors = [key_frame.to_next] if key_frame.to_next else []
         if key_frame.interval:
             neighbors.append(key_frame.interval.backward)
-            maps = interpolate(previous, probability, key_frame.interval.between)
+            maps = timed_items("interpolation", interpolate(previous, probability, key_frame.interval.between))
             yield from (
                 (Prediction(*item, flow), [between.to_before, between.to_after])
                 for item, flow, between in zip(maps, flows, key_frame.interval.between, strict=True)

@@ -14,6 +14,7 @@ from isomer.flow import Flow, FlowEstimator, FrameMotion, flow_to_image, select_
 from isomer.media import Frame
 from isomer.media.images.resize import downscale, network_size, resize_image
 from isomer.options import QualityPreset
+from isomer.timing import timed
 
 
 class NetworkInput(NamedTuple):
@@ -71,10 +72,12 @@ class InputBuilder:
         """Return the size (width, height) of the network input for frames of this size."""
         return network_size(width, height, self._size, self._stride)
 
+    @timed("flow")
     def _estimate(self, source: Frame, target: Frame) -> Flow:
         with self._lock:
             return self._estimator(source, target)
 
+    @timed("resize")
     def _create_input(self, motion: FrameMotion) -> NetworkInput:
         height, width = motion.frame.image.shape[:2]
         size = self.network_size(width, height)
@@ -84,7 +87,8 @@ class InputBuilder:
             forward, backward = motion.flows
             images = [image, np.ascontiguousarray(image[:, ::-1])] * 2
             flows = [forward, mirror_flow(backward), backward, mirror_flow(forward)]
-        flow_images = [resize_image(flow_to_image(flow), size) for flow in flows[: self._views]]
+        with timed("flow colours"):
+            flow_images = [resize_image(flow_to_image(flow), size) for flow in flows[: self._views]]
         return NetworkInput(np.stack(images[: self._views]), np.stack(flow_images))
 
 

@@ -43,6 +43,7 @@ from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFra
 from isomer.segment.parking import FrameParking, takes_small_frames
 from isomer.segment.smoothing import add_neighbors, smooth
 from isomer.spool import probability_from_uint8, probability_to_uint8
+from isomer.timing import timed, timed_items
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
@@ -192,7 +193,7 @@ class Segmenter:
 
     def _read(self, frames: Iterable[AnyFrame]) -> Iterator[Frame]:
         """Return the validated frames, or the part of them to segment."""
-        validated = validate_frames(frames)
+        validated = timed_items("decode", validate_frames(frames))
         return validated if self._window is None else crop_frames(validated, self._window)
 
     def _segment(
@@ -240,6 +241,7 @@ class Segmenter:
                 )
             yield from stages.prefetch(starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps)))
 
+    @timed("detail")
     def _refine(
         self, bystanders: bool, parking: FrameParking | None, rough: Prediction, neighbors: Sequence[Correspondence]
     ) -> FrameMaps:
@@ -259,13 +261,14 @@ class Segmenter:
         needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1
         matcher = KeyFrameMatcher(self._preset.size) if needs_matches or self._preset.detail else None
         backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
-        return group_by_key_frame(frames, matcher, backward_flow if needs_flow else None)
+        frames = timed_items("cuts", iter(frames))
+        return timed_items("matching", group_by_key_frame(frames, matcher, backward_flow if needs_flow else None))
 
     def _run(
         self, key_frames: Iterator[KeyFrame], stages: Stages, first_pass: FirstPass | None = None
     ) -> Iterator[tuple[KeyFrame, Probability]]:
         """Yield the key frames with their smoothed probability maps."""
-        maps = self._runner.run(key_frames, self._backend.workers if stages.ahead else 1)
+        maps = timed_items("network", self._runner.run(key_frames, self._backend.workers if stages.ahead else 1))
         if first_pass:
             maps = first_pass.correct(maps)
         return smooth(maps, self._preset.smoothing) if self._preset.smoothing else maps
@@ -274,6 +277,7 @@ class Segmenter:
 def upsample_predictions(predictions: Iterable[Prediction]) -> Iterator[tuple[SegmentedFrame, Flow | None]]:
     """Yield segmented frames with probability maps of the frame's size, each with the flow to the frame before."""
 
+    @timed("upsample")
     def upsample(prediction: Prediction) -> tuple[SegmentedFrame, Flow | None]:
         frame, probability, flow = prediction
         return SegmentedFrame.from_frame(frame, resize_map(probability, *frame.image.shape[:2])), flow

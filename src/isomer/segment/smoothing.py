@@ -15,6 +15,7 @@ from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability
 from isomer.segment.key_frames import KeyFrame
+from isomer.timing import timed
 
 Neighbor = tuple[Correspondence, Probability]
 
@@ -50,6 +51,7 @@ def add_neighbors(
         current = following
 
 
+@timed("smoothing")
 def average(
     key_frame: KeyFrame, probability: Probability, neighbors: list[Neighbor], weight: float
 ) -> tuple[KeyFrame, Probability]:

@@ -48,6 +48,7 @@ from isomer.media.writing.rendering import (
 from isomer.media.writing.video import open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments, VideoOptions
+from isomer.timing import timed
 
 OpenWriter = Callable[[Path, Source, FileTransaction], FrameWriter]
 """Function that opens a writer; see `FrameWriter`."""
@@ -252,6 +253,7 @@ class OutputWriter:
         self._options = options
         self._start: float | None = None
 
+    @timed("overlay and encode")
     def write(self, frame: SegmentedFrame) -> None:
         """Add the next frame; the output begins at the time of the first."""
         if self._start is None:

@@ -16,6 +16,7 @@ from isomer.masks import Window
 from isomer.media import SegmentedFrame
 from isomer.media.images.tiles import max_pool, select_tiles
 from isomer.segment.edges.refinement import EdgeRefiner
+from isomer.timing import timed
 
 _MAX_WEIGHT = 0.8
 """Weight of the previous frame's alpha where both frames are equal; the weight of the frame's own alpha is 1."""
@@ -41,6 +42,7 @@ def refine_edges(
     smoother = MatteSmoother() if edges == "matte" else None
     window = window or (slice(None), slice(None))
 
+    @timed("edges")
     def refine(item: tuple[SegmentedFrame, Flow | None]) -> tuple[SegmentedFrame, Flow | None]:
         frame, flow = item
         size = frame.probability.shape

@@ -1,0 +1,56 @@
+"""Time the stages of the pipeline where they run, for `isomer benchmark`; otherwise these marks do nothing."""
+
+from __future__ import annotations
+
+import time
+from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from typing import TypeVar
+
+T = TypeVar("T")
+
+# The seconds of each run by stage; and for each stage that is running, those that stages within it have taken.
+_recording: ContextVar[tuple[dict[str, list[float]], list[float]] | None] = ContextVar("recording", default=None)
+
+
+@contextmanager
+def record_stages() -> Iterator[dict[str, list[float]]]:
+    """Collect the seconds of each run of each stage in this thread, without those of the stages that it calls."""
+    times = defaultdict[str, list[float]](list)
+    token = _recording.set((times, [0.0]))
+    try:
+        yield times
+    finally:
+        _recording.reset(token)
+
+
+@contextmanager
+def timed(stage: str) -> Iterator[None]:
+    """Mark a block or, as a decorator, a function as one run of a stage."""
+    if (recording := _recording.get()) is None:
+        yield
+        return
+    times, inner = recording
+    inner.append(0.0)
+    start = time.perf_counter()
+    try:
+        yield
+        times[stage].append(time.perf_counter() - start - inner[-1])  # not at the end of an iterator, which raises
+    finally:
+        inner.pop()
+        inner[-1] += time.perf_counter() - start
+
+
+def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
+    """Mark the computation of each item as one run of a stage."""
+
+    def time_each() -> Iterator[T]:
+        with suppress(StopIteration):
+            while True:
+                with timed(stage):
+                    item = next(items)
+                yield item
+
+    return items if _recording.get() is None else time_each()
