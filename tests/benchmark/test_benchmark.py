@@ -17,6 +17,7 @@ from torch import nn
 from isomer.benchmark.parts import PartTimer, part_timer
 from isomer.benchmark.pipeline import STAGES, benchmark, count_flops
 from isomer.cli.main import main
+from isomer.media.writing import rendering
 from isomer.model.fusion import FeedForward
 from isomer.model.network import Isomer
 from isomer.options import SegmenterOptions
@@ -24,6 +25,7 @@ from isomer.runtime import create_backend
 from isomer.runtime.export import export_network
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
+from isomer.timing import record_stages, timed, timed_items
 
 
 @pytest.fixture
@@ -73,8 +75,7 @@ def test_command_compares_two_configurations(weights: Path, clip: Path, capsys: 
     assert set(first["stages_ms"]) == set(first["stages_of_all_frames_ms"]) == set(STAGES)
     assert 0 < first["key_share"] < 1 == second["key_share"]
     assert second["stages_of_all_frames_ms"]["interpolation"] == 0
-    network = first["stages_ms"]["network"]["median"] * first["key_share"]
-    assert first["stages_of_all_frames_ms"]["network"] == pytest.approx(network, rel=0.01)
+    assert first["stages_of_all_frames_ms"]["interpolation"] > 0
     assert set(first["parts_ms"]) == {name for name, _ in Isomer().named_children()}
     assert first["parameters"] == sum(p.numel() for p in Isomer().parameters())
     assert (first["configuration"]["batch"], second["configuration"]["batch"]) == (1, 2)
@@ -99,8 +100,10 @@ def test_openvino_reports_parts_and_runs_exported_files(
     for result in (first, second):
         assert set(result.parts) == {name for name, _ in Isomer().named_children()}
         assert all(len(times) == 3 for times in result.parts.values())  # the clip has four frames
-        counts = {stage: len(times) for stage, times in result.stages.items()}
-        assert counts == {stage: 4 if "code" in stage else 3 for stage in STAGES}  # decoded and encoded are frames
+        counts = {stage: len(result.stages[stage]) for stage in STAGES}
+        keys = round(4 * result.key_share)
+        assert counts["network"] == counts["flow"] == keys == 4 - counts["interpolation"]
+        assert counts["decode"] == counts["edges"] == counts["overlay and encode"] == 4
     assert (second.parameters, second.flops) == (None, None)
     assert first.parameters
 
@@ -138,6 +141,24 @@ def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path, mo
     )
     assert result.parts == {"head": [2.0, 2.0]}
     assert max(result.stages["network"]) < 86_400
+
+
+def test_a_stage_is_timed_without_those_that_it_calls(monkeypatch: pytest.MonkeyPatch) -> None:
+    clock = [0.0]
+    monkeypatch.setattr(time, "perf_counter", lambda: sum(clock))
+    with record_stages() as stages, timed("outer"):
+        for _ in timed_items("inner", map(clock.append, (1, 2))):
+            clock.append(10)
+    assert stages == {"inner": [1, 2], "outer": [20]}
+
+
+def test_the_requested_format_is_measured(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    clock, jumps = time.perf_counter, []
+    monkeypatch.setattr(time, "perf_counter", lambda: clock() + sum(jumps))
+    monkeypatch.setattr(rendering, "place_over", lambda image, *_: jumps.append(86_400) or image)
+    options = SegmenterOptions(model=str(weights), size=64, backend="torch", device="cpu")
+    (result,) = benchmark([options], clip, repeats=2, rounds=1, output_format="composite")
+    assert min(*result.stages["overlay and encode"], *result.path) > 86_400
 
 
 def test_chart_is_written(tmp_path: Path) -> None:

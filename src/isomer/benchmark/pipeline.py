@@ -6,51 +6,44 @@ import os
 import platform
 import sys
 import tempfile
-import time
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from functools import partial
 from importlib import metadata
 from importlib.util import find_spec
-from itertools import cycle, islice, pairwise
+from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.benchmark.parts import part_timer
 from isomer.errors import InputError
-from isomer.flow import create_flow, flow_to_image, select_key_frames
-from isomer.flow.correspondence import KeyFrameMatcher
-from isomer.flow.interpolation import interpolate
-from isomer.flow.warp import resize_map
-from isomer.media import OUTPUT_FORMATS, Frame, SegmentedFrame, open_frames, open_output
-from isomer.media.images.resize import downscale, network_size, resize_image
+from isomer.media import find_format, open_frames
+from isomer.media.images.resize import network_size
+from isomer.media.reading.sampling import SampledFrames
 from isomer.model.weights import find_checkpoint
 from isomer.model.zoo import create_model
-from isomer.objects.detail import DetailRefiner
 from isomer.option_group import OptionGroup, option
-from isomer.options import SegmenterOptions
+from isomer.options import SegmenterOptions, VideoOptions
 from isomer.pipeline import segment_video
-from isomer.runtime import Runtime, create_backend
+from isomer.pipeline.outputs import segment_frames, write_outputs
+from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
-from isomer.segment.edges.stream import refine_edges
-from isomer.segment.key_frames import KeyFrame
 from isomer.segment.segmenter import Segmenter
-from isomer.segment.smoothing import smooth
+from isomer.timing import record_stages, timed
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
 
-T = TypeVar("T")
+STAGES = (
+    *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "smoothing", "interpolation"),
+    *("detail", "upsample", "edges", "overlay and encode", "other"),
+)
+"""Stages of the pipeline, in order; `isomer.timing` marks them there. They overlap, so it takes less than their sum.
 
-_KEY_FRAME_STAGES = ("flow", "flow colours", "resize", "network", "smoothing")
-STAGES = ("decode", *_KEY_FRAME_STAGES, "interpolation", "detail", "upsample", "edges", "overlay and encode")
-"""Stages of the pipeline, in order. They overlap, so the pipeline takes less than their sum.
-
-Five stages process key frames only, interpolation the other frames. Smoothing and interpolation include their flow.
+Those from flow to smoothing run on key frames, interpolation on the other frames. Matching is the flow between them.
+"Overlay and encode" draws and writes any format. "Other" runs once, and is mostly the second and third pass.
 """
 
 
@@ -59,7 +52,7 @@ class BenchmarkOptions(OptionGroup):
     """Options of a benchmark."""
 
     frames: int = option(72, "length of the rendered video in frames", minimum=2, maximum=10**6)
-    repeats: int = option(30, "runs per stage", minimum=1, maximum=10**6)
+    repeats: int = option(30, "frames, after the first, on which stages are timed", minimum=1, maximum=10**6)
     rounds: int = option(3, "pipeline runs", minimum=1, maximum=10**6)
 
 
@@ -71,19 +64,20 @@ class Measurement:
     input_size: tuple[int, int]  # (width, height) of the network's input
     parameters: int | None  # number of parameters of the network; None without a checkpoint or without PyTorch
     flops: int | None  # operations of the network per frame; a multiplication and an addition are two. None as above
-    key_share: float  # fraction of key frames in the video, in (0, 1]
-    # times per frame by stage (see `STAGES`); for the network, times per batch divided by its frames
+    key_share: float  # fraction of key frames among those on which the stages were timed, in (0, 1]
+    # times of the runs of each stage (see `STAGES`)
     stages: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     # times per batch by part of the network, measured separately; empty for ONNX Runtime
     parts: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
-    path: list[float] = field(default_factory=list)  # times per frame of the pipeline, from video to overlay
+    path: list[float] = field(default_factory=list)  # times per frame of the pipeline, from video to output
     # maximum memory of the process so far and of the GPU, in bytes
     peak_memory: dict[str, int] = field(default_factory=dict)
+    frames: int = 1  # number of frames on which the stages were timed
 
     def summary(self) -> dict[str, Any]:
         """Return the results as plain types: medians and 95th percentiles in milliseconds.
 
-        `stages_ms` is the time per processed frame, `stages_of_all_frames_ms` per frame of the video.
+        `stages_ms` is the time per run of a stage, `stages_of_all_frames_ms` per frame of the video.
         """
         return {
             "configuration": self.configuration.as_dict(SegmenterOptions),
@@ -91,21 +85,13 @@ class Measurement:
             "parameters": self.parameters,
             "flops": self.flops,
             "key_share": round(self.key_share, 4),
-            "stages_ms": {name: percentiles(self.stages[name]) for name in STAGES},
-            "stages_of_all_frames_ms": {
-                name: round(1000 * float(np.median(self.stages[name])) * self._fraction(name), 3) for name in STAGES
-            },
+            "stages_ms": {name: percentiles(self.stages[name] or [0.0]) for name in STAGES},
+            "stages_of_all_frames_ms": {name: round(1000 * sum(self.stages[name]) / self.frames, 3) for name in STAGES},
             "parts_ms": {name: percentiles(times) for name, times in self.parts.items()},
             "path_ms": percentiles(self.path),
             "frames_per_second": 1 / float(np.median(self.path)),
             "peak_memory_bytes": self.peak_memory,
         }
-
-    def _fraction(self, stage: str) -> float:
-        """Return the fraction of frames that a stage processes."""
-        if stage == "interpolation":
-            return 1 - self.key_share
-        return self.key_share if stage in _KEY_FRAME_STAGES else 1.0
 
 
 def benchmark(
@@ -113,35 +99,30 @@ def benchmark(
     video: str | Path,
     repeats: int = BenchmarkOptions.repeats,
     rounds: int = BenchmarkOptions.rounds,
+    output_format: str = "overlay",
 ) -> list[Measurement]:
     """Measure configurations alternately, so that other load on the machine affects all of them alike.
 
     Args:
         configurations: Options to measure.
         video: Video for the pipeline; its first `repeats` + 1 frames are for the stages.
-        repeats: Runs per stage.
+        repeats: Frames, after the first, on which the stages are timed; also runs of the parts of the network.
         rounds: Runs of the pipeline.
+        output_format: Name of the format to write.
 
     Raises:
         InputError: An option is out of range, or the video cannot be read or has only one frame.
     """
     BenchmarkOptions(repeats=repeats, rounds=rounds)  # checks the values
-    for configuration in configurations:
-        Segmenter(**configuration.as_dict(SegmenterOptions))  # reports bad options now, not at the end
-    frames = list(islice(open_frames(video), repeats + 1))
-    if len(frames) < 2:
+    if len(list(islice(open_frames(video), 2))) < 2:
         raise InputError(f"{video}: has only one frame; motion needs at least two")
-    width, height = open_frames(video).size
-    runs = [_Run(configuration, video, (width, height)) for configuration in configurations]
-    for source, target in pairwise(frames):
-        for run in runs:
-            run.time_stages(source, target)
+    runs = [_Run(configuration, video, output_format) for configuration in configurations]
     for run in runs:
-        run.time_decoding(video, len(frames))
-        run.time_encoding(video, frames)
+        run.time_stages(repeats + 1)
+        run.time_parts()
     for _ in range(rounds):
         for run in runs:
-            run.time_pipeline(video)
+            run.time_pipeline()
     return [run.result for run in runs]
 
 
@@ -165,110 +146,56 @@ def percentiles(times: Sequence[float]) -> dict[str, float]:
 
 
 class _Run:
-    """Measures one configuration; creating it includes the warm-up."""
+    """Measures one configuration."""
 
-    def __init__(self, configuration: SegmenterOptions, video: str | Path, frame_size: tuple[int, int]):
+    def __init__(self, configuration: SegmenterOptions, video: str | Path, output_format: str):
+        self._video, self._format_name, self._format = video, output_format, find_format(output_format)
+        self._options = configuration.as_dict(SegmenterOptions)
+        self._segmenter = Segmenter(**self._options | {"ahead": 0})  # without threads, stages do not slow each other
         values = configuration.preset_values
         self._backend = create_backend(
             values.model, configuration.backend, configuration.device, precision=values.precision
         )
-        self._size = network_size(*frame_size, values.size, self._backend.stride)
+        size = network_size(*open_frames(video).size, values.size, self._backend.stride)
         parameters = flops = None
         model = values.model
         if isinstance(model, (str, Path)) and find_checkpoint(model) and find_spec("torch"):
             network = create_model(model)
             parameters = sum(p.numel() for p in network.parameters())
-            flops = count_flops(network, self._size)
-        runtime = Runtime(configuration.backend, configuration.device, values.precision)
-        self._flow = create_flow(values.flow, runtime) if isinstance(values.flow, str) else values.flow
-        frames = select_key_frames(
-            open_frames(video),
-            self._flow,
-            configuration.max_step,
-            key_interval=values.key_interval,
-            is_sparse=values.detail > 0,
-        )
-        key_share = float(np.mean([bool(frame.flows) for frame in frames]))
-        self.result = Measurement(configuration, self._size, parameters, flops, key_share)
-        images = configuration.batch * values.views
-        blank = np.zeros((images, self._size[1], self._size[0], 3), np.uint8)
-        self._parts = part_timer(self._backend, blank.shape)
-        self._add_detail = DetailRefiner(values.detail, runtime)
-        self._add_detail.warm_up()
-        for _ in range(3):
-            self._backend(blank, blank)
-            self._parts(blank, blank)
+            flops = count_flops(network, size)
+        self.result = Measurement(configuration, size, parameters, flops, key_share=1)
 
-    def time_stages(self, source: Frame, target: Frame) -> None:
-        """Run each stage between decoding and encoding once."""
-        batch, views = self.result.configuration.batch, self.result.configuration.preset_values.views
-        pairs = [(source, target), (target, source)][:views]  # two or more views use backward flow too
-        flows = self._time("flow", lambda: [self._flow(*pair) for pair in pairs])
-        colors = self._time("flow colours", lambda: [flow_to_image(flow) for flow in islice(cycle(flows), views)])
-        image, *flow_images = self._time(
-            "resize",
-            lambda: [downscale(source.image, self._size), *(resize_image(flow, self._size) for flow in colors)],
-        )
-        inputs = np.stack([image] * batch * views), np.stack(flow_images * batch)
-        maps = self._time("network", partial(self._backend, *inputs), batch)
-        self._time("smoothing", partial(self._smooth, source, target, maps[0]))
-        matcher = KeyFrameMatcher(self.result.configuration.preset_values.size)
-        gray_images = matcher.gray(source), matcher.gray(target)
-        self._time(
-            "interpolation", lambda: list(interpolate(maps[0], maps[0], [matcher.between(source, 0.5, *gray_images)]))
-        )
-        neighbors = [matcher.link(*gray_images)] * 2
-        refined = self._time("detail", partial(self._add_detail, source.image, maps[0], neighbors))
-        probability = self._time("upsample", partial(resize_map, refined, *source.image.shape[:2]))
-        segmented_frames = [
-            (SegmentedFrame.from_frame(frame, probability), flow)
-            for frame, flow in ((source, None), (target, flows[0]))
-        ]
-        self._time("edges", lambda: list(refine_edges(segmented_frames, self.result.configuration.edges)), 2)
-        for part, seconds in self._parts(*inputs).items():
-            self.result.parts[part].append(seconds)
+    def time_stages(self, count: int) -> None:
+        """Run the pipeline on at most so many frames, one stage at a time."""
+        self._write(2)  # compiles the networks
+        with record_stages() as stages, timed("other"):
+            self.result.frames = self._write(count)
+        self.result.stages = stages
+        self.result.key_share = 1 - len(stages["interpolation"]) / self.result.frames
 
-    def _smooth(self, source: Frame, target: Frame, probability: NDArray[np.float32]) -> None:
-        weight = self.result.configuration.preset_values.smoothing
-        if not weight:
-            return
-        matcher = KeyFrameMatcher(self.result.configuration.preset_values.size)
-        key_frames = [KeyFrame(frame, None, matcher([], frame, frame is source), []) for frame in (source, target)]
-        for _ in smooth([(key_frame, probability) for key_frame in key_frames], weight):  # each has one neighbor
-            pass
-
-    def time_decoding(self, video: str | Path, count: int) -> None:
-        frames = iter(open_frames(video))
-        for _ in range(count):
-            self._time("decode", partial(next, frames))
-
-    def time_encoding(self, video: str | Path, frames: Sequence[Frame]) -> None:
-        probability = _disc(*open_frames(video).size)
-        with (
-            tempfile.TemporaryDirectory() as folder,
-            open_output(OUTPUT_FORMATS["overlay"], Path(folder) / "overlay.mp4", open_frames(video)) as writer,
-        ):
-            for frame in frames:
-                self._time("overlay and encode", partial(writer.write, SegmentedFrame.from_frame(frame, probability)))
-
-    def time_pipeline(self, video: str | Path) -> None:
-        options = self.result.configuration.as_dict(SegmenterOptions)
+    def _write(self, count: int) -> int:
+        frames = SampledFrames(open_frames(self._video, deep=self._format.needs_image16), end=count - 1)
+        options = VideoOptions(**self._options)
         with tempfile.TemporaryDirectory() as folder:
-            summary = segment_video(video, Path(folder) / "overlay.mp4", **options)
+            output = self._format, Path(folder) / f"clip{self._format.suffix}"
+            return write_outputs(frames, segment_frames(self._segmenter, frames, options), [output], options)
+
+    def time_parts(self) -> None:
+        """Run the network alone, because timing its parts slows it down."""
+        configuration, (width, height) = self.result.configuration, self.result.input_size
+        blank = np.zeros((configuration.batch * configuration.preset_values.views, height, width, 3), np.uint8)
+        time_parts = part_timer(self._backend, blank.shape)
+        time_parts(blank, blank)  # the first run is slow
+        for _ in range(self.result.frames - 1):
+            for part, seconds in time_parts(blank, blank).items():
+                self.result.parts[part].append(seconds)
+
+    def time_pipeline(self) -> None:
+        """Run the pipeline on the whole video, as the command does."""
+        with tempfile.TemporaryDirectory() as folder:
+            summary = segment_video(self._video, folder, formats=[self._format_name], **self._options)
         self.result.path.append(summary.seconds / summary.frames)
         self.result.peak_memory = _peak_memory()
-
-    def _time(self, stage: str, work: Callable[[], T], frames: int = 1) -> T:
-        start = time.perf_counter()
-        result = work()
-        self.result.stages[stage].append((time.perf_counter() - start) / frames)
-        return result
-
-
-def _disc(width: int, height: int) -> NDArray[np.float32]:
-    """Return a probability map with a disc, whose outline the overlay draws."""
-    y, x = np.ogrid[:height, :width]
-    return np.asarray(np.hypot(x - width / 2, y - height / 2) < height / 4, np.float32)
 
 
 def count_flops(network: Isomer, size: tuple[int, int]) -> int:

@@ -28,6 +28,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--video", type=Path, metavar="VIDEO", help="video to measure (default: a rendered one, 854x480)"
     )
     parser.add_argument("--against", nargs="+", default=[], metavar="OPTION=VALUE", help="compare with other options")
+    parser.add_argument("--format", default="overlay", help="output to draw and write, as in isomer segment")
     add_options(parser, BenchmarkOptions)
     parser.add_argument("--plot", type=Path, metavar="FILE", help="save a chart")
     parser.add_argument(
@@ -54,7 +55,9 @@ def run(arguments: argparse.Namespace) -> int:
     confirm_overwrite(arguments, arguments.plot, arguments.json if isinstance(arguments.json, Path) else None)
     with tempfile.TemporaryDirectory() as folder:
         video = arguments.video or _rendered(Path(folder), benchmark_options.frames)
-        measurements = benchmark(configurations, video, benchmark_options.repeats, benchmark_options.rounds)
+        measurements = benchmark(
+            configurations, video, benchmark_options.repeats, benchmark_options.rounds, arguments.format
+        )
     summaries = [measurement.summary() for measurement in measurements]
     lines = [line for summary in summaries for line in _lines(summary)]
     figures = {"machine": machine(), "measurements": summaries}
@@ -114,6 +117,6 @@ def _lines(summary: dict[str, Any]) -> Iterator[str]:
 def _ratios(summaries: list[dict[str, Any]]) -> list[str]:
     if len(summaries) < 2:
         return []
-    network = [summary["stages_ms"]["network"]["median"] for summary in summaries]
+    network = [summary["stages_of_all_frames_ms"]["network"] for summary in summaries]
     path = [summary["path_ms"]["median"] for summary in summaries]
     return [f"second / first: network {network[1] / network[0]:.2f}, whole pipeline {path[1] / path[0]:.2f}"]
