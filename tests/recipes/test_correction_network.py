@@ -7,6 +7,7 @@ import pytest
 
 torch = pytest.importorskip("torch")
 
+from isomer.masks import iou  # noqa: E402
 from isomer.objects import mask_corrector as runtime  # noqa: E402
 from isomer.recipes.corrections import network  # noqa: E402
 
@@ -22,11 +23,17 @@ def test_runtime_and_network_agree_on_the_keys() -> None:
     assert runtime._KEYS == network.KEYS
 
 
-def test_a_click_is_in_the_mask_and_a_removed_point_is_not() -> None:
-    image = np.random.default_rng(0).integers(0, 256, (64, 96, 3), np.uint8)
+def test_a_click_selects_the_clicked_one_of_two_objects() -> None:
+    """Judged by the whole objects, because the clicked pixels are painted in any case."""
+    y, x = np.mgrid[:256, :384]
+    discs = [np.hypot(x - center, y - 128) < 64 for center in (96, 288)]
+    image = np.random.default_rng(0).integers(90, 130, (256, 384, 3), np.uint8)
+    image[discs[0]], image[discs[1]] = (220, 40, 30), (30, 60, 220)
     model = runtime.MaskCorrector()
     features = model.read_frame(image)
-    empty_map = np.zeros(features.shape, np.float32)
-    probability = model.apply_clicks(features, empty_map, runtime.Clicks(((0.25, 0.5),), ((0.75, 0.5),)))
-    assert probability.shape == (16, 24)
-    assert probability[8, 6] > 0.5 > probability[8, 18]
+    points = (0.25, 0.5), (0.75, 0.5)
+    for disc, (add, remove) in zip(discs, (points, points[::-1]), strict=True):
+        probability = model.apply_clicks(
+            features, np.zeros(features.shape, np.float32), runtime.Clicks((add,), (remove,))
+        )
+        assert iou(probability > 0.5, disc[2::4, 2::4]) > 0.8

@@ -18,7 +18,7 @@ from isomer.model.zoo import list_models
 from isomer.segment import Segmenter
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
-from isomer.weights import BUNDLED_WEIGHTS
+from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.safetensors").is_file()]
 
@@ -61,11 +61,18 @@ def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -
 
 
 @pytest.mark.parametrize("model", BUNDLED_MODELS)
-def test_onnx_file_has_float16_weights(model: str) -> None:
+def test_weights_are_stored_once_and_in_float16(model: str) -> None:
     onnx = pytest.importorskip("onnx")
-    graph = onnx.load(BUNDLED_WEIGHTS / f"{model}.onnx").graph
-    kernels = [tensor for tensor in graph.initializer if len(tensor.dims) > 1]
+    file = BUNDLED_WEIGHTS / f"{model}.onnx"
+    kernels = [tensor for tensor in onnx.load(file, load_external_data=False).graph.initializer if len(tensor.dims) > 1]
     assert {tensor.data_type for tensor in kernels} == {onnx.TensorProto.FLOAT16}
+    assert file.stat().st_size < file.with_suffix(".safetensors").stat().st_size / 5
+
+
+@pytest.mark.parametrize("name", [*NETWORKS["sam2"].files, *NETWORKS["appearance"].files])
+def test_converted_weights_of_others_state_that_they_were_changed(name: str) -> None:
+    onnx = pytest.importorskip("onnx")
+    assert "Apache License 2.0. Changed by" in onnx.load(BUNDLED_WEIGHTS / name).doc_string
 
 
 def test_segmenting_imports_no_pytorch(tmp_path: Path) -> None:

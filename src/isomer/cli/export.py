@@ -2,7 +2,7 @@
 
 The inputs are `frames` and `flows`, uint8 [B, H, W, 3] in RGB; the output is `probabilities`, float32 [B, H, W]. H and
 W are multiples of 32. The result is compared with PyTorch's. Pass the file to --model of other commands, which then
-need no PyTorch. `--format package` writes an ONNX file and a checkpoint, both in float16.
+need no PyTorch. `--format package` writes a checkpoint in float16, and an ONNX file that needs it.
 """
 
 from __future__ import annotations

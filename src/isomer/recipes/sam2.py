@@ -20,6 +20,13 @@ from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 from isomer.networks.sam2 import MASK_SIDE, SIDE
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
 
+NOTICE = (
+    "SAM 2.1 (facebook/sam2.1-hiera-tiny), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
+    "Changed by the Isomer developers: converted to ONNX in four parts, for inputs of 448 x 448 pixels, "
+    "with weights rounded to 8 bits."
+)
+"""Stored in the converted files, as section 4b of the license demands."""
+
 _CELLS = SIDE // 16  # side of the coarsest features
 
 
@@ -152,6 +159,7 @@ def export_sam2(sam: Sam2VideoModel, folder: Path) -> None:
         sizes = [None] * len(fixed) + [{0: Dim.DYNAMIC}] * len(lists)
         model = export_onnx(part.eval(), fixed | lists, sizes, *outputs.split()).model_proto
         store_as_int8(model)
+        model.doc_string = NOTICE
         write_onnx(model, folder / f"sam2_{name}.onnx")
 
     image = torch.zeros(SIDE, SIDE, 3, dtype=torch.uint8)

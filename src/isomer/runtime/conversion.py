@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import json
 import logging
 import warnings
 from collections.abc import Iterator, Mapping
@@ -31,6 +32,7 @@ _OPSET = 20  # version of the ONNX operators
 
 _LARGEST = 4096  # maximum height and width in pixels
 _MIN_INT8 = 4096  # smaller tensors stay float32
+_MIN_SHARED = 1024  # bytes; smaller tensors stay in the graph, where runtimes need the shapes
 
 
 class Graph(NamedTuple):
@@ -151,6 +153,22 @@ def store_as_float16(model: onnx.ModelProto) -> None:
     nodes = [*casts, *graph.node]
     del graph.node[:]
     graph.node.extend(nodes)
+
+
+def share_weights(model: onnx.ModelProto, checkpoint: Path) -> None:
+    """Replace tensors by references to the same bytes in a safetensors file, which has to lie beside the model."""
+    from onnx import TensorProto
+
+    data = checkpoint.read_bytes()
+    start = 8 + int.from_bytes(data[:8], "little")
+    spans = (entry["data_offsets"] for name, entry in json.loads(data[8:start]).items() if name != "__metadata__")
+    offsets = {data[start + begin : start + end]: start + begin for begin, end in spans if end - begin >= _MIN_SHARED}
+    for tensor in model.graph.initializer:
+        if offset := offsets.get(tensor.raw_data):
+            for key, value in {"location": checkpoint.name, "offset": offset, "length": len(tensor.raw_data)}.items():
+                tensor.external_data.add(key=key, value=str(value))
+            tensor.data_location = TensorProto.EXTERNAL
+            tensor.ClearField("raw_data")
 
 
 def store_as_int8(model: onnx.ModelProto) -> None:

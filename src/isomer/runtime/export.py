@@ -19,6 +19,7 @@ from isomer.runtime.conversion import (
     INPUTS,
     Graph,
     create_graph,
+    share_weights,
     store_as_float16,
     to_exported_program,
     to_onnx,
@@ -70,7 +71,7 @@ def export_network(network: Isomer, path: str | Path, kind: str, *, processing: 
 
 
 def export_package(checkpoint: Path, path: str | Path) -> float:
-    """Write the files of a model in the package, checkpoint and ONNX file with the same float16 weights.
+    """Write the files of a model in the package: a checkpoint in float16, and an ONNX file that refers to its weights.
 
     Return the largest difference between the probabilities of both; see `export_network`.
     """
@@ -83,6 +84,7 @@ def export_package(checkpoint: Path, path: str | Path) -> float:
         graph = create_graph(load_checkpoint(weights))
         program = to_onnx(graph).model_proto
         store_as_float16(program)
+        share_weights(program, weights)
         write_onnx(program, temporary)
         return _check_and_publish(graph, temporary, path, _load_onnx, 3)
 

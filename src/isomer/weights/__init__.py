@@ -39,8 +39,8 @@ class NetworkSpec:
         name: Name of the weights and of their card.
         purpose: What the network does, for lists and messages.
         license: Terms of use.
-        files: Files in the package: `.onnx` for all backends, `.safetensors` for PyTorch, and `_int8.xml` with its
-            `.bin` for OpenVINO. A network of several parts has one `*_<part>.onnx` for each.
+        files: Files in the package: an `.onnx` graph for each part; for PyTorch a `.safetensors` checkpoint, in which
+            the graph then finds its weights; for OpenVINO an `_int8.xml` with its `.bin`.
         size: The network is made for inputs of about `size` x `size` pixels.
         precisions: Number formats in which it is accurate enough.
         hub: Where weights that are not in the package come from.
@@ -60,7 +60,7 @@ class NetworkSpec:
         return BUNDLED_WEIGHTS / f"{self.name}.md"
 
     def locate(self, ending: str) -> Path | None:
-        """Return the path of the file whose name has this ending, or None if there is none."""
+        """Return the path of the first file whose name has this ending, or None if there is none."""
         return next((BUNDLED_WEIGHTS / file for file in self.files if file.endswith(ending)), None)
 
 

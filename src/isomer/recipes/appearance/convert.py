@@ -17,6 +17,13 @@ from torch.export import Dim
 from isomer.recipes.appearance.network import DETAIL, PATCH, AppearanceNetwork, convert_published
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
 
+NOTICE = (
+    "DINOv2 (facebook/dinov2-small), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
+    "Changed by the Isomer developers: converted to ONNX, with weights rounded to 8 bits, "
+    "and joined with a head under LicenseRef-Isomer-Weights."
+)
+"""Stored in the converted files, as section 4b of the license demands."""
+
 
 def load_network(encoder: str | Path, head: str | Path) -> AppearanceNetwork:
     """Join the published encoder with a trained head, in evaluation mode."""
@@ -37,6 +44,7 @@ def export_appearance(network: AppearanceNetwork, path: str | Path) -> None:
     sizes = ({1: PATCH * rows, 2: PATCH * columns}, {1: DETAIL * rows, 2: DETAIL * columns})
     model = export_onnx(network, inputs, sizes, "patches").model_proto
     store_as_int8(model)
+    model.doc_string = NOTICE
     write_onnx(model, path)
 
 
