@@ -1,19 +1,15 @@
-"""Allowed imports between the folders of the package.
+"""Allowed imports between the folders of the package, and no circles between its modules.
 
-    media, model ──▶ runtime ──▶ flow ──▶ objects ──▶ results ──▶ segment ──▶ batch, serve, benchmark, doctor ──▶ cli
-                                  │
-                                  └──▶ datasets ──▶ synthetic ──▶ training ──▶ cli
-      metrics ──▶ training, evaluate        segment ──▶ training
-
-A folder can import all folders to its left. In addition, `evaluate` uses `datasets`; `serve`, `doctor` and `benchmark`
-use scenes of `synthetic`, and `serve` the version in `isomer`. All folders can import the modules beside the folders.
-Imports for type checkers are not restricted.
+A folder can import those of its line in `DIRECT_IMPORTS`, all that these can import, and the modules beside the
+folders; docs/design.md draws it. Imports for type checkers can go against the layers, but not in a circle.
 """
 
 from __future__ import annotations
 
 import ast
 from collections.abc import Iterator
+from functools import cache
+from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
@@ -48,7 +44,7 @@ DIRECT_IMPORTS = {
     "serve": {"pipeline", "synthetic", "isomer"},
     "benchmark": {"pipeline", "synthetic"},
     "doctor": {"pipeline", "synthetic", "metrics"},
-    "cli": FOLDERS | {"isomer"},
+    "cli": FOLDERS - {"recipes"} | {"isomer"},
 }
 
 
@@ -73,8 +69,13 @@ def find_imports(node: ast.AST) -> Iterator[str]:
         yield from find_imports(child)
 
 
+@cache
+def parse(file: Path) -> ast.Module:
+    return ast.parse(file.read_text(encoding="utf-8"))
+
+
 def imports_by_file(files: list[Path]) -> dict[str, set[str]]:
-    return {str(file.relative_to(HOME)): set(find_imports(ast.parse(file.read_text()))) for file in files}
+    return {str(file.relative_to(HOME)): set(find_imports(parse(file))) for file in files}
 
 
 def test_all_folders_have_rules() -> None:
@@ -92,3 +93,23 @@ def test_folders_import_only_allowed_folders(folder: str) -> None:
 def test_base_modules_import_no_folders() -> None:
     imports = imports_by_file([HOME / f"{name}.py" for name in BASE_MODULES])
     assert {file: imported - BASE_MODULES for file, imported in imports.items() if imported - BASE_MODULES} == {}
+
+
+def test_no_module_imports_itself_through_others() -> None:
+    """Imports in functions and for type checkers count too: they hide a circle only from Python, not from a reader."""
+    files = {
+        ".".join(file.relative_to(HOME.parent).with_suffix("").parts).removesuffix(".__init__"): file
+        for file in HOME.rglob("*.py")
+    }
+
+    def find_modules(file: Path) -> Iterator[str]:
+        for node in ast.walk(parse(file)):
+            if isinstance(node, ast.Import):
+                yield from (alias.name for alias in node.names)
+            elif isinstance(node, ast.ImportFrom):
+                names = (f"{node.module}.{alias.name}" for alias in node.names)
+                yield from (name if name in files else str(node.module) for name in names)
+
+    graph = {module: set(find_modules(file)) & files.keys() - {module} for module, file in files.items()}
+    assert "isomer.masks" in graph["isomer.options"]  # for type checkers only
+    TopologicalSorter(graph).prepare()  # raises CycleError, which lists the circle

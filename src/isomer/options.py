@@ -6,7 +6,7 @@ the server and a batch offer the same ones. An option that is None by default ha
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields, replace
 from fractions import Fraction
 from pathlib import Path
@@ -16,10 +16,11 @@ from isomer.object_selector import parse_selector, parse_time
 from isomer.option_group import OptionGroup, get_options, option
 
 if TYPE_CHECKING:
-    from isomer.flow import FlowEstimator
     from isomer.masks import Window
     from isomer.model.network import Isomer
     from isomer.runtime.backend import Backend
+
+_FlowEstimator = Callable[..., Any]  # `isomer.flow.FlowEstimator`, whose module imports this one
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
 PRECISIONS = ("int8", "float")
@@ -69,7 +70,7 @@ class QualityPreset:
 
     model: str | Path | Isomer = "isomer_efficientnet_lite0"
     size: int = 384
-    flow: str | FlowEstimator = "dis"
+    flow: str | _FlowEstimator = "dis"
     key_interval: int = 6
     views: int = 1
     smoothing: float = 1.0
@@ -133,7 +134,7 @@ class SegmenterOptions(OptionGroup):
     device: str = option(
         "auto", "where networks run: auto, cpu, cuda, cuda:1, mps, gpu, npu, coreml or directml", metavar="D"
     )
-    flow: str | FlowEstimator | None = option(  # noqa: RUF009
+    flow: str | _FlowEstimator | None = option(  # noqa: RUF009
         None,
         "optical flow: dis, or raft for models trained with it (many times slower)",
         kind=str,

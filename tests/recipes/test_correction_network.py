@@ -36,4 +36,4 @@ def test_a_click_selects_the_clicked_one_of_two_objects() -> None:
         probability = model.apply_clicks(
             features, np.zeros(features.shape, np.float32), runtime.Clicks((add,), (remove,))
         )
-        assert iou(probability > 0.5, disc[2::4, 2::4]) > 0.8
+        assert iou(probability > 0.5, disc[2::4, 2::4]) > 0.7

@@ -23,7 +23,7 @@ IMAGES = np.random.default_rng(0).integers(0, 256, (1, 64, 64, 3), np.uint8)
 @pytest.fixture
 def all_devices(monkeypatch: Patch) -> None:
     monkeypatch.setattr(devices, "list_openvino_devices", lambda: ["gpu", "gpu:1", "npu"])
-    monkeypatch.setattr(devices, "list_onnx_devices", lambda: list(devices.ONNX_PROVIDERS))
+    monkeypatch.setattr(devices, "list_onnx_devices", lambda: list(devices.ONNX_DEVICES))
 
 
 @pytest.mark.parametrize(

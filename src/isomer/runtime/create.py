@@ -15,7 +15,7 @@ from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
 from isomer.runtime.backend import Backend
 from isomer.runtime.devices import (
-    ONNX_PROVIDERS,
+    ONNX_DEVICES,
     OPENVINO_DEVICES,
     Runtime,
     has_gpu_driver,
@@ -114,7 +114,7 @@ def _fastest(model: str | Path | Isomer, device: str) -> str:
     if _is_openvino_file(model) or runtime.device_kind in OPENVINO_DEVICES:
         return "openvino"
     is_onnx_file = str(model).endswith(".onnx")
-    if runtime.device_kind in ONNX_PROVIDERS and (runtime.device_kind != "cuda" or is_onnx_file):
+    if runtime.device_kind in ONNX_DEVICES and (runtime.device_kind != "cuda" or is_onnx_file):
         return "onnx"
     if not isinstance(model, (str, Path)) or (device == "auto" and not is_onnx_file and _gpu_is_usable()):
         return "torch"

@@ -13,12 +13,7 @@ if TYPE_CHECKING:
     from isomer.options import SegmenterOptions
 
 OPENVINO_DEVICES = ("gpu", "npu")
-ONNX_PROVIDERS = {
-    "cuda": "CUDAExecutionProvider",
-    "coreml": "CoreMLExecutionProvider",
-    "directml": "DmlExecutionProvider",
-}
-"""Devices of ONNX Runtime, with its names for them."""
+ONNX_DEVICES = ("cuda", "coreml", "directml")
 
 
 @dataclass(frozen=True)
@@ -78,9 +73,9 @@ def list_onnx_devices() -> list[str]:
     """Return the kinds of devices beside the processor for which the installed ONNX Runtime is built."""
     if not find_spec("onnxruntime"):
         return []
-    from isomer.runtime.onnx_core import ort
+    from isomer.runtime.onnx_core import PROVIDERS, ort
 
-    return [kind for kind, provider in ONNX_PROVIDERS.items() if provider in ort.get_available_providers()]
+    return [kind for kind, provider in PROVIDERS.items() if provider in ort.get_available_providers()]
 
 
 @cache

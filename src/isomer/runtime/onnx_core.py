@@ -10,22 +10,27 @@ os.environ["ORT_DISABLE_TELEMETRY"] = "1"
 
 import onnxruntime as ort
 
-from isomer.runtime.devices import ONNX_PROVIDERS
-
 ort.disable_telemetry_events()  # for the builds on Windows that ignore the variable
 
-__all__ = ["open_session", "ort"]
+__all__ = ["PROVIDERS", "open_session", "ort"]
+
+PROVIDERS = {
+    "cuda": "CUDAExecutionProvider",
+    "coreml": "CoreMLExecutionProvider",
+    "directml": "DmlExecutionProvider",
+}
+"""Devices of ONNX Runtime, with its names for them."""
 
 
 def open_session(network: Path | bytes, device: str = "cpu", threads: int | None = None) -> ort.InferenceSession:
-    """Open a file or a serialized network on the processor, or on a device of `ONNX_PROVIDERS` such as `cuda:1`."""
+    """Open a file or a serialized network on the processor, or on a device of `PROVIDERS` such as `cuda:1`."""
     options = ort.SessionOptions()
     options.intra_op_num_threads = threads or 0
     if device == "cpu":
         return ort.InferenceSession(network, options, providers=["CPUExecutionProvider"])
     kind, _, number = device.partition(":")
     options.enable_mem_pattern = kind != "directml"  # which does not support it
-    provider = ONNX_PROVIDERS[kind]
+    provider = PROVIDERS[kind]
     providers = [(provider, {"device_id": number} if number else {}), "CPUExecutionProvider"]
     session = ort.InferenceSession(network, options, providers=providers)
     if provider not in session.get_providers():  # it has fallen back to the processor
