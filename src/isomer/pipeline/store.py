@@ -13,6 +13,7 @@ from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.progress import Progress
 from isomer.results import Results
+from isomer.runtime import Runtime
 from isomer.segment import Segmenter
 from isomer.segment.pass_progress import FramesWithProgress
 from isomer.spool import probability_from_uint8
@@ -55,7 +56,7 @@ def create_results(frames: FrameSource, options: VideoOptions, progress: bool = 
 
 def open_session(frames: FrameSource, results: Results, options: VideoOptions) -> Session:
     """Return a session that corrects results."""
-    return Session(frames, results, detail=options.preset_values.detail)
+    return Session(frames, results, detail=options.preset_values.detail, runtime=Runtime.from_options(options))
 
 
 def finish_tracking(session: Session, progress: bool = False) -> None:
