@@ -19,10 +19,12 @@ from typing import NamedTuple
 
 import cv2
 import numpy as np
-from path import measure_command, render_video
+from speed import measure_command
 
 from isomer.media import SegmentedFrame
 from isomer.objects.video_tracker import track_objects
+from isomer.synthetic.car_scene import draw_scene
+from isomer.synthetic.clip import SceneSource, write_clip
 
 _ISOMER = [sys.executable, "-m", "isomer"]
 _FFMPEG = ["ffmpeg", "-v", "error"]
@@ -45,11 +47,8 @@ class Growth(NamedTuple):
 
 def make_video(folder: Path, frames: int, size: str = "854:480") -> Path:
     """Return a video that repeats a rendered clip."""
-    clip, scaled, video = (
-        render_video(folder / "clip.mp4", min(frames, 144)),
-        folder / "scaled.mp4",
-        folder / "video.mp4",
-    )
+    clip, scaled, video = folder / "clip.mp4", folder / "scaled.mp4", folder / "video.mp4"
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0)), min(frames, 144)), clip)
     subprocess.run([*_FFMPEG, "-i", str(clip), "-vf", f"scale={size}", "-bf", "0", str(scaled)], check=True)
     repeat = ["-stream_loop", "-1", "-i", str(scaled), "-c", "copy", "-frames", str(frames)]
     subprocess.run([*_FFMPEG, *repeat, str(video)], check=True)
@@ -60,6 +59,12 @@ def segment_length(folder: Path, large: bool) -> list[str]:
     """Segment a video, with object IDs."""
     video = make_video(folder, 10_000 if large else 1000)
     return [*_ISOMER, "segment", str(video), "--objects", "-q", "-o", str(folder / "out.mp4")]
+
+
+def segment_best(folder: Path, large: bool) -> list[str]:
+    """Segment a video with the best quality."""
+    video = make_video(folder, 1000 if large else 100)
+    return [*_ISOMER, "segment", str(video), "--quality", "best", "-q", "-o", str(folder / "out.mp4")]
 
 
 def segment_pixels(folder: Path, large: bool) -> list[str]:
@@ -101,6 +106,7 @@ def evaluate_dataset(folder: Path, large: bool) -> list[str]:
 
 ROWS = {
     "length": Growth("1,000 frames", "10,000 frames", segment_length),
+    "best": Growth("100 frames, best quality", "1,000 frames", segment_best),
     "pixels": Growth("1214x682", "3840x2160", segment_pixels),
     "objects": Growth("10 objects", "100 objects", track_many),
     "project": Growth("project of 6 minutes", "one hour", correct_project),
