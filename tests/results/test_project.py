@@ -362,7 +362,7 @@ def test_a_broken_project_is_refused_in_a_line(
         (["--add", "0.5,0.5@99s"], "--add 0.5,0.5@99s: after the last frame, 39"),
         (["--box", "0.5,0.5,0.6,0.1@0"], "--box 0.5,0.5,0.6,0.1@0: a box outside the frame"),
         (["--box", "0.5,0.5@0"], "--box 0.5,0.5@0: must be a box"),
-        (["--object", "0", "--add", "0.5,0.5@0"], "--object 0: object IDs must be 1 to 255"),
+        (["--object", "0", "--add", "0.5,0.5@0"], "--object 0: must be 1 to 255"),
         (["--mask", "missing.png@0"], "missing.png: "),
     ],
 )
