@@ -21,7 +21,7 @@ KEY_INTERVAL = 6
 """Largest distance between two key frames, in frames."""
 _BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
 _CACHED_BLOCKS = 3  # limits memory to about 220 MB
-_MAX_MOTION = 0.04  # of the fastest pixels between two key frames, as a fraction of the diagonal
+_MAX_MOTION = 0.06  # of the fastest pixels between two key frames, as a fraction of the diagonal
 
 
 class Shot:
@@ -93,7 +93,7 @@ class Shot:
         grays = [estimator.to_gray(image) for image in self._read_block(block)]
         keys, motion = [positions[0]], 0.0
         for position, before, gray in zip(positions[1:], grays, grays[1:], strict=False):
-            speed = np.percentile(np.linalg.norm(estimator.estimate_gray(gray, before), axis=2), 99)
+            speed = np.percentile(np.linalg.norm(estimator.estimate_gray(gray, before)[::3, ::3], axis=2), 99)
             step = float(speed / np.hypot(*gray.shape))
             motion += step
             is_due = position - keys[-1] >= self._key_interval or position == self.positions[-1]

@@ -11,11 +11,12 @@ from numpy.typing import NDArray
 
 from isomer.masks import Probability, remove_regions
 from isomer.media import Frame
+from isomer.runtime import Runtime
 from isomer.segment.appearance import AppearanceModel
 from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
 from isomer.segment.key_frames import KeyFrame
 from isomer.segment.network_input import PreparedFrame
-from isomer.segment.third_pass import ThirdPass
+from isomer.segment.third_pass import redraw_main_object
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
 _APPEARANCE_INTERVALS = {2: 6, 3: 12}
@@ -35,7 +36,7 @@ class FirstPass:
         self._compute_appearance = compute_appearance
         self._features: deque[NDArray[np.float32]] = deque()  # of key frames that `learn` has yet to see
         self._appearance = AppearanceModel()
-        self._maps, self._memories = Spool(np.uint8), Spool(np.float32)
+        self._maps, self._redrawn = Spool(np.uint8), Spool(np.uint8)
         self._roles: list[tuple[bool, bool]] = []  # `is_key` and `starts_shot` of every frame
 
     def __enter__(self) -> FirstPass:
@@ -45,7 +46,7 @@ class FirstPass:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         self._maps.__exit__(kind, error, trace)
-        self._memories.__exit__(kind, error, trace)
+        self._redrawn.__exit__(kind, error, trace)
 
     def record(self, frames: Iterable[PreparedFrame]) -> Iterator[PreparedFrame]:
         """Yield the frames and remember which are key frames, for `replay`."""
@@ -86,8 +87,13 @@ class FirstPass:
         """Yield the probability maps of the key frames without regions that do not resemble the main object."""
         return map(remove_regions, map(probability_from_uint8, self._maps), self._appearance.regions_to_remove())
 
-    def prepare_third_pass(self, frames: Iterable[Frame]) -> ThirdPass:
-        """Select the key frames that show the main object best, from the frames of the second pass."""
+    def redrawn_maps(self, frames: Iterable[Frame], runtime: Runtime) -> Iterator[Probability]:
+        """Return the `cleaned_maps` after the tracker has redrawn the main object; it reads all frames at once."""
         images = (prepared.frame.image for prepared in self.replay(frames) if prepared.is_key)
         starts_shot = [starts_shot for is_key, starts_shot in self._roles if is_key]
-        return ThirdPass(zip(images, self.cleaned_maps(), strict=True), starts_shot, self._memories)
+        key_interval = 1 if len(starts_shot) == len(self._roles) else 2  # 1: every frame was asked for
+        key_frames = zip(images, self.cleaned_maps(), strict=True)
+        for probability in redraw_main_object(key_frames, starts_shot, key_interval, runtime):
+            self._redrawn.append(probability_to_uint8(probability))
+        next(key_frames, None)  # there are no more, but readers report a damaged file at their end
+        return map(probability_from_uint8, self._redrawn)

@@ -231,14 +231,10 @@ class Segmenter:
                     recorded = first_pass.record(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
                     first_pass.learn(first_stages.prefetch(self._run(key_frames, first_stages, first_pass)))
-                third_pass = first_pass.prepare_third_pass(passes[1]) if len(passes) == 3 else None
+                is_redrawn = len(passes) == 3
+                stored = first_pass.redrawn_maps(passes[1], self.runtime) if is_redrawn else first_pass.cleaned_maps()
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
-                maps = zip(key_frames, first_pass.cleaned_maps(), strict=True)
-                maps = (
-                    third_pass.redraw(maps, not bystanders)
-                    if third_pass
-                    else map(itemgetter(0, 1), add_neighbors(maps))
-                )
+                maps = map(itemgetter(0, 1), add_neighbors(zip(key_frames, stored, strict=True)))
             yield from stages.prefetch(starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps)))
 
     @timed("detail")

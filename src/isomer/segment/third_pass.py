@@ -1,85 +1,71 @@
-"""The last of three passes over a video: SAM 2 redraws the main object in the key frames."""
+"""The last of three passes over a video: the tracker redraws the main object in the key frames."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from itertools import islice, pairwise
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability, iou
-from isomer.networks.sam2 import Memory
-from isomer.objects.redrawing import Redrawer, replace_object
-from isomer.objects.references import Reference, select_references
-from isomer.segment.key_frames import KeyFrame
-from isomer.segment.smoothing import add_neighbors, average
-from isomer.spool import Spool
+from isomer.flow.shot import MAP_SIZE, limit_size
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability, touched_regions
+from isomer.objects.tracked_object import FrameTime, LazyMaps
+from isomer.objects.video_objects import VideoObjects
+from isomer.results import Results
+from isomer.runtime import Runtime
+from isomer.segment.main_object import keep_main_object
+from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
+from isomer.tracking.proposers import propose_from_maps
+from isomer.tracking.session import Session
 
-_MAX_SPAN = 100  # key frames that share their references: in a long shot the main object may change
-_AGREEMENT = 0.6  # IoU of a map with the redrawn one before, from which on SAM 2 may skip its key frame
+_MAX_SPAN = 100  # key frames that share their prompts: in a long shot the main object may change
 
 
-class ThirdPass:
-    """Selects reference frames among the key frames of the second pass, then redraws those of the third.
+def redraw_main_object(
+    key_frames: Iterator[tuple[NDArray[np.uint8], Probability]],
+    starts_shot: Sequence[bool],
+    key_interval: int,
+    runtime: Runtime,
+) -> Iterator[Probability]:
+    """Yield the maps of the key frames with the main object redrawn; bystanders stay as they are.
 
     Args:
         key_frames: Image and probability map of each key frame.
         starts_shot: Whether each of them is the first of a shot.
-        spool: Empty store for the memories of the references.
+        key_interval: SAM 2 runs on at least every N-th key frame.
+        runtime: Runs SAM 2.
     """
-
-    def __init__(
-        self,
-        key_frames: Iterator[tuple[NDArray[np.uint8], Probability]],
-        starts_shot: Sequence[bool],
-        spool: Spool[np.float32],
-    ) -> None:
-        self._spool = spool
-        self._spans: list[tuple[int, dict[int, float]]] = []  # length, and the areas of the references by position
-        for length in _split_into_spans(starts_shot):
-            references = select_references(key_frames, length, tries=4 if 2 * length < _MAX_SPAN else 6)
-            self._spans.append((length, {position: area for position, (_, area) in references.items()}))
-            for memory, _ in references.values():
-                spool.append(memory.cells)
-                spool.append(memory.pointer)
-
-    def redraw(
-        self, key_frames: Iterator[tuple[KeyFrame, Probability]], main_only: bool
-    ) -> Iterator[tuple[KeyFrame, Probability]]:
-        """Yield the same key frames with the main object redrawn; with `main_only` without uncertain other objects."""
-        skipped: set[int] = set()
-        for key_frame, probability, neighbors in add_neighbors(self._redraw_some(key_frames, main_only, skipped)):
-            yield average(key_frame, probability, neighbors, weight=key_frame.frame.index in skipped)
-
-    def _redraw_some(
-        self, key_frames: Iterator[tuple[KeyFrame, Probability]], main_only: bool, skipped: set[int]
-    ) -> Iterator[tuple[KeyFrame, Probability]]:
-        """Redraw at least every second key frame, and add the indices of the others to `skipped`."""
-        arrays = iter(self._spool)
-        for length, areas in self._spans:
-            redraw = Redrawer({n: Reference(Memory(next(arrays), next(arrays)), area) for n, area in areas.items()})
-            previous: Probability | None = None  # of the key frame before, if that was redrawn
-            for position, (key_frame, probability) in enumerate(islice(key_frames, length)):
-                if previous is not None and position < length - 1 and _is_as_expected(key_frame, probability, previous):
-                    skipped.add(key_frame.frame.index)
-                    previous = None
-                elif areas:
-                    logits = redraw(position, key_frame.frame.image, probability >= 0.5)
-                    previous = probability = replace_object(probability, logits, keep_uncertain=not main_only)
-                yield key_frame, probability
-        yield from key_frames  # there are no more, but readers report a damaged file at their end
+    for length in _split_into_spans(starts_shot):
+        yield from _redraw_span(islice(key_frames, length), key_interval, runtime)
 
 
-def _is_as_expected(key_frame: KeyFrame, probability: Probability, previous: Probability) -> bool:
-    """Whether a map shows about what the flow brings from the key frame before."""
-    if not (key_frame.interval and key_frame.interval.between):  # the video is fast, or every frame is asked for
-        return False
-    flow = key_frame.interval.backward.flow
-    previous, probability = (resize_map(values, *flow.shape[:2]) for values in (previous, probability))
-    return iou(warp_backward(previous, flow) >= 0.5, probability >= 0.5) >= _AGREEMENT
+def _redraw_span(
+    key_frames: Iterable[tuple[NDArray[np.uint8], Probability]], key_interval: int, runtime: Runtime
+) -> Iterator[Probability]:
+    """Redraw some key frames of a shot, as a video of their own in which all regions are one object."""
+    with Spool(np.uint8, compress=False) as images, Spool(np.uint8) as maps, Results() as results:
+        for position, (image, probability) in enumerate(key_frames):
+            images.append(limit_size(image, 2 * MAP_SIZE))
+            maps.append(probability_to_uint8(probability))
+            results.append(FrameTime(position, position), maps[position])
+        labels = LazyMaps(len(maps), lambda position: (maps[position] >= 128).view(np.uint8))
+        results.set_objects(VideoObjects([], results.frame_times, labels), cuts=[])
+        with Session(images, results, detail=0, key_interval=key_interval, runtime=runtime) as session:
+            session.propose(partial(propose_from_maps, ids=[1], count=4 if 2 * len(maps) < _MAX_SPAN else 6))
+            session.finish()
+        for before, after in zip(maps, results.maps, strict=True):
+            yield _restore_bystanders(probability_from_uint8(before), probability_from_uint8(after))
+
+
+def _restore_bystanders(before: Probability, redrawn: Probability) -> Probability:
+    """Return a redrawn map with the bystanders that it had, which users can select as objects."""
+    before = resize_map(before, *redrawn.shape)
+    bystanders = (before >= 0.5) & (keep_main_object(before) < 0.5)
+    return np.where(bystanders & ~touched_regions(bystanders, redrawn >= 0.5), before, redrawn)
 
 
 def _split_into_spans(starts_shot: Sequence[bool]) -> Iterator[int]:

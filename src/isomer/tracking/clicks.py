@@ -9,7 +9,7 @@ import numpy as np
 
 from isomer.masks import Logits, Mask, iou, touched_regions
 from isomer.media.labels import resize_labels
-from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp
+from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, prefer_large
 from isomer.tracking.geometry import (
     box_around,
     cell_at,
@@ -25,12 +25,16 @@ from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Point, Prompt
 from isomer.tracking.tracker import Tracker
 
-_MAX_CONTACT = 0.3  # fraction of a mask's outline; one that borders more on an object is a part of it, such as a shirt
+_MAX_CONTACT = 0.35  # fraction of a mask's outline; one that borders more on an object is a part of it, such as a shirt
+_MIN_CONTACT = 0.1  # the same for a missing thing, such as a tail
 _MIN_SHARE = 0.2  # fraction of an object from which on a piece of it may be another object
-_NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask at a point is preferred
+_CLEAR = 0.82  # estimated IoU from which on a mask shows a thing of its own
+_TIE = 0.03  # difference of estimated IoUs that means nothing
 _COVERAGE_WEIGHT = 0.5  # of covering the object so far, beside the estimated IoU, in the score of a mask
 _REACH = 0.005  # distance within which a point to remove finds an object, as a fraction of the frame's longer side
 _MIN_DEPTH = 0.3  # distance of a point from an outline, as a fraction of the largest, from which on it means the whole
+_TOUCH = 4  # distance in pixels within which two masks are attached
+_MAX_GROWTH_STEPS = 4  # each adds a point and takes 30 ms
 _SMALL = 0.02  # fraction of the frame below which a new object is drawn again in a close-up
 
 
@@ -77,31 +81,55 @@ class ClickReader:
         close_up = self._look(prompt.position, clicked)
         remove = [*prompt.remove, *self._recall(prompt.add, is_inside=False)]
         candidates = self._filter(close_up.decode(prompt.add, remove), prompt.add, remove)
-        needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
-        thing = max(candidates, key=lambda c: (c.quality >= needed, np.count_nonzero(c.mask)))
-        object_id = prompt.object_id or self._find_owner(thing.mask | clicked)
-        own = self._layers.mask_of(object_id)
-        if not own.any():
-            logits = thing.logits
-            if thing.mask.any() and (thing.mask.mean() < _SMALL or close_up.cuts_off(thing.mask)):
-                logits = self._tracker.close_up(prompt.position, thing.mask).outline(np.clip(logits, -4, 4))
-            return replace(prompt, object_id=object_id or self._free_id, effect=Effect.EXTEND), logits
-        rest = subtract(own, thing.mask)
-        is_separate = coverage(rest, own) > _MIN_SHARE and _mutual_contact(thing.mask, rest) < _MAX_CONTACT
-        if is_separate and coverage(own, thing.mask) > 0.5 and not prompt.object_id:
-            split = replace(prompt, object_id=self._free_id, source_id=object_id, effect=Effect.EXTEND)
-            return split, thing.logits
-        near = touched_regions(own | (distance_to(thing.mask | clicked) <= 4), clicked) & own
-        target = near if is_separate or coverage(near, own) > 0.5 else own
-        points = spread_points(target, 6, self._layers.probability)
+        thing = prefer_large(candidates)
+        if thing.mask.mean() < _SMALL and coverage(self._layers.mask, thing.mask) < 0.5:
+            # From one point SAM 2 hardly trusts a whole small person; more points show whether it is one.
+            points = [*prompt.add, *spread_points(max((c.mask for c in candidates), key=np.count_nonzero), 4)]
+            whole = max(self._filter(close_up.decode(points, remove), points, remove), key=lambda c: c.quality)
+            thing = whole if whole.quality > _CLEAR else thing
+        owner = prompt.object_id or self._find_owner(thing.mask | clicked)
+        own = self._layers.mask_of(owner)
+        if coverage(own, thing.mask) > 0.5:
+            thing = self._grow(close_up, thing, own, prompt.add, remove)
+        elif (attached := touched_regions(own, distance_to(thing.mask | clicked) <= _TOUCH)).any():
+            thing = self._join(close_up, thing, attached, prompt.add, remove)
+        logits = thing.logits
+        if thing.mask.any() and (thing.mask.mean() < _SMALL or close_up.cuts_off(thing.mask)):
+            logits = self._tracker.close_up(prompt.position, thing.mask).outline(np.clip(logits, -4, 4))
+        if not prompt.object_id and coverage(subtract(own, logits > 0), own) > _MIN_SHARE:
+            return replace(prompt, object_id=self._free_id, source_id=owner), logits
+        return replace(prompt, object_id=owner or self._free_id), logits
+
+    def _join(
+        self, close_up: CloseUp, thing: Candidate, attached: Mask, add: Sequence[Point], remove: Sequence[Point]
+    ) -> Candidate:
+        """Return the whole that a missing thing forms with the regions to which it is attached."""
+        both, points = attached | thing.mask, spread_points(attached, 6, self._layers.probability)
+        candidates = [thing, *close_up.decode([*add, *points[:3]], remove, box_around(both))]
         for count in 1, 3, 6:
-            candidates += close_up.decode([*prompt.add, *points[:count]], remove)
-        candidates += close_up.decode([*prompt.add, *points[:3]], remove, box_around(target | thing.mask))
-        best = max(
-            self._filter(candidates, prompt.add, remove),
-            key=lambda c: c.quality + _COVERAGE_WEIGHT * coverage(c.mask, target | thing.mask),
-        )
-        return replace(prompt, object_id=object_id, effect=Effect.EXTEND), best.logits
+            candidates += close_up.decode([*add, *points[:count]], remove)
+        candidates = self._filter(candidates, add, remove)
+        return max(candidates, key=lambda c: c.quality + _COVERAGE_WEIGHT * coverage(c.mask, both))
+
+    def _grow(
+        self, close_up: CloseUp, thing: Candidate, own: Mask, add: Sequence[Point], remove: Sequence[Point]
+    ) -> Candidate:
+        """Return the whole of which a thing is a part, such as the person in a shirt, but not the person beside."""
+        points = list(add)
+        for _ in range(_MAX_GROWTH_STEPS):
+            distance = distance_to(thing.mask)
+            attached = touched_regions(subtract(own, thing.mask), distance <= _TOUCH)
+            if coverage(attached, attached | thing.mask) < _MIN_SHARE / 2:
+                break
+            points += spread_points(attached & (distance < 0.5 * np.count_nonzero(thing.mask) ** 0.5), 1)
+            candidates = self._filter(close_up.decode(points, remove), points, remove)
+            larger = max(candidates, key=lambda c: c.quality + coverage(c.mask, thing.mask))
+            is_large = coverage(thing.mask, attached | thing.mask) > _MIN_SHARE
+            is_clear = thing.quality > max(_CLEAR, larger.quality + _TIE)
+            if is_large and is_clear and contact(thing.mask, attached) < _MAX_CONTACT:
+                break
+            thing = larger
+        return thing
 
     def _remove(self, prompt: Prompt) -> tuple[Prompt, Logits]:
         """Select what remains of an object without the thing at the points."""
@@ -115,8 +143,7 @@ class ClickReader:
         remove = [*prompt.remove, *self._recall(add, is_inside=False)]
         parts = [thing for thing in self._filter(things, prompt.remove, add) if coverage(thing.mask, own) < 0.85]
         parts = [part for part in parts if coverage(part.mask, own) < _MIN_SHARE or _is_deep(clicked, part.mask & own)]
-        needed = _NEARLY_BEST * max((part.quality for part in parts), default=0)
-        removed = max((part.mask for part in parts if part.quality >= needed), key=np.count_nonzero, default=clicked)
+        removed = prefer_large(parts).mask if parts else clicked
         rest = subtract(own, removed)
         rest = rest if rest.any() else own
         points = spread_points(rest, 6, self._layers.probability)
@@ -166,11 +193,11 @@ class ClickReader:
     def _find_owner(self, mask: Mask) -> int:
         """Return the ID of the object that a mask overlaps or is attached to; 0 if there is none."""
         mask = resize_labels(mask.view(np.uint8), self._shape) > 0
-        counts = np.bincount(self._layers.owners[self._layers.mask & (distance_to(mask) <= 4)], minlength=2)
+        counts = np.bincount(self._layers.owners[self._layers.mask & (distance_to(mask) <= _TOUCH)], minlength=2)
         object_id = int(counts[1:].argmax()) + 1
         own = self._layers.mask_of(object_id)
         overlap = max(coverage(mask, own), coverage(own, mask))
-        return object_id if overlap > _MIN_SHARE or _mutual_contact(mask, own & ~mask) > _MAX_CONTACT / 3 else 0
+        return object_id if overlap > _MIN_SHARE or max(contact(mask, own), contact(own, mask)) > _MIN_CONTACT else 0
 
     def _find_clicked(self, point: Point) -> int:
         """Return the ID of the object at or near a point; 0 if there is none."""
@@ -183,7 +210,3 @@ def _is_deep(clicked: Mask, mask: Mask) -> bool:
     """Whether points are well inside a mask; those near its outline mean a detail of it."""
     depth = depth_in(mask)
     return bool(depth[clicked].max() >= _MIN_DEPTH * depth.max())
-
-
-def _mutual_contact(one: Mask, other: Mask) -> float:
-    return max(contact(one, other), contact(other, one))

@@ -18,10 +18,12 @@ from isomer.tracking.prompt import Box, Point
 CERTAIN = np.float32(10)
 """Logit of a pixel that certainly is on the object."""
 WHOLE_FRAME: Box = (0.0, 0.0, 1.0, 1.0)
+_CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT
 _MARGIN = 0.2  # space around the object, as a fraction of its longer side
 _MIN_SIDE = 0.35  # of a close-up, as a fraction of the frame's shorter side
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
 _MIN_QUALITY = 0.4  # estimated IoU below which a mask is of something else
+_NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
 _BIAS = np.float32(0.3)  # added to all logits: at this size the network's masks are slightly too small
 
@@ -36,6 +38,12 @@ class Candidate(NamedTuple):
     def mask(self) -> Mask:
         """Pixels of the object."""
         return self.logits > 0
+
+
+def prefer_large(candidates: Sequence[Candidate]) -> Candidate:
+    """Return the largest of the candidates that are nearly the best: rather a whole person than a shirt."""
+    needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
+    return max(candidates, key=lambda candidate: (candidate.quality >= needed, np.count_nonzero(candidate.mask)))
 
 
 def place_window(around: Mask) -> Box:
@@ -134,6 +142,3 @@ class CloseUp:
         part = whole[top : max(bottom, top + 1), left : max(right, left + 1)]
         part[:] = cv2.resize(logits + _BIAS, part.shape[::-1], interpolation=cv2.INTER_CUBIC)
         return whole
-
-
-_CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT

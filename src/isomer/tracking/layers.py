@@ -8,14 +8,16 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, touched_regions
+from isomer.masks import Mask, Probability, to_logits, to_probability, touched_regions
 from isomer.media import LabelMap
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.results import Results
 from isomer.tracking.geometry import subtract
 from isomer.tracking.prompt import Effect, Prompt
 
-_SURE = 0.85  # mean probability from which on a region stays that the tracker does not confirm
+_SURE = 0.9  # mean probability from which on a region stays that the tracker does not confirm
+_SUPPORT = np.float32(0.9)  # weight of the logits that the object had, beside those of the tracker
+_UNSURE = 0.02  # probability of the tracker above which they count
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
 
 
@@ -45,7 +47,11 @@ class Layers:
 
     def draw(self, prompt: Prompt, probability: Probability) -> None:
         """Store the frame with a new map of a prompt's object, of this shape, in front of the other objects."""
-        mask, own = probability >= self._results.threshold, self.mask_of(prompt.object_id)
+        own = self.mask_of(prompt.object_id)
+        if prompt.effect in (Effect.EXTEND, Effect.TRIM):  # where the tracker is unsure, the object stays as it was
+            supported = to_probability(to_logits(probability) + _SUPPORT * to_logits(self.probability))
+            probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
+        mask = probability >= self._results.threshold
         others = self.mask & ~own
         touched = touched_regions(others, mask)
         stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
@@ -63,17 +69,22 @@ class Layers:
     def _select_own(self, effect: Effect, own: Mask, mask: Mask) -> Mask:
         """Return the object's pixels that stay beside its tracked mask."""
         if not mask.any():
-            return own if effect in (Effect.EXTEND, Effect.TRIM) else mask
+            if effect is Effect.REDRAW:
+                return self._select_sure(own)
+            return mask if effect is Effect.REPLACE else own
         if effect in (Effect.TRIM, Effect.REPLACE):
             return np.zeros_like(own)
         apart = own & ~touched_regions(own, mask)
         if effect is Effect.REDRAW:
-            return apart
-        count, regions = cv2.connectedComponents(subtract(own & ~apart, mask).view(np.uint8))
+            return self._select_sure(apart)
+        return apart | self._select_sure(subtract(own & ~apart, mask))
+
+    def _select_sure(self, mask: Mask) -> Mask:
+        count, regions = cv2.connectedComponents(mask.view(np.uint8))
         areas, sums = (np.bincount(regions.ravel(), weights, count) for weights in (None, self.probability.ravel()))
         is_sure = sums >= _SURE * areas
         is_sure[0] = False
-        return np.asarray(apart | is_sure[regions], bool)
+        return np.asarray(is_sure[regions], bool)
 
     def _owned_by(self, ids: Collection[int]) -> Mask:
         is_owned = np.zeros(256, bool)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64decode, b64encode
 from dataclasses import dataclass
 from enum import Enum
 from typing import Any
@@ -10,6 +11,8 @@ import numpy as np
 
 from isomer.masks import Mask, Probability
 from isomer.media.annotations.rle import decode_rle, encode_rle
+from isomer.media.images.files import decode_gray, encode_image
+from isomer.spool import probability_from_uint8, probability_to_uint8
 
 Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame."""
@@ -21,7 +24,7 @@ class Effect(str, Enum):
     """What a tracked mask does to the pixels that its object had in a frame."""
 
     EXTEND = "extend"  # they stay, except a fringe around the mask and uncertain regions
-    REDRAW = "redraw"  # the regions that the mask touches go
+    REDRAW = "redraw"  # the regions that the mask touches go, and uncertain ones
     TRIM = "trim"  # they go, unless the tracker has lost the object
     REPLACE = "replace"  # they go
 
@@ -53,10 +56,10 @@ class Prompt:
     source_id: int = 0
 
     def to_dict(self) -> dict[str, Any]:
-        """Return the prompt as JSON; a rough map becomes a mask."""
-        masks = {"mask": self.mask, "rough": None if self.rough is None else self.rough >= 0.5}
-        encoded = {name: None if mask is None else encode_rle(mask.astype(np.uint8)) for name, mask in masks.items()}
-        return vars(self) | encoded | {"effect": self.effect.value}
+        """Return the prompt as JSON: the mask as run lengths, the rough map as a PNG file in Base64."""
+        mask = None if self.mask is None else encode_rle(self.mask.astype(np.uint8))
+        rough = None if self.rough is None else b64encode(encode_image(probability_to_uint8(self.rough))).decode()
+        return vars(self) | {"mask": mask, "rough": rough, "effect": self.effect.value}
 
     @classmethod
     def from_dict(cls, content: dict[str, Any]) -> Prompt:
@@ -69,7 +72,7 @@ class Prompt:
             remove=tuple((x, y) for x, y in content["remove"]),
             box=box and tuple(box),
             mask=mask and decode_rle(**mask) > 0,
-            rough=rough and decode_rle(**rough).astype(np.float32),
+            rough=rough and probability_from_uint8(decode_gray(b64decode(rough), "prompt")),
             effect=Effect(content["effect"]),
             source_id=int(content["source_id"]),
         )

@@ -6,19 +6,20 @@ import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
-from itertools import islice
 from numbers import Integral
+from typing import cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
-from isomer.flow.key_frames import split_into_shots
+from isomer.flow.cuts import split_into_shots
 from isomer.flow.shot import KEY_INTERVAL, Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, to_probability
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
+from isomer.media.frame import read_frames
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.detail import DetailRefiner
@@ -116,24 +117,11 @@ class Session:
         Raises:
             InputError: There is no such frame, or no free ID.
         """
-        position = self._position_of(correction.frame)
-        step = self.results.begin(correction)
-        self._restart()
-        try:
-            for prompt in _split(correction, position):
-                self._apply(prompt)
-            if correction.redraw and not correction.changes_frame:
-                self._propose_redrawing(position, correction.object_id)
-        except BaseException:
-            self.results.undo()
-            self.results.undone.clear()
-            raise
-        self.results.commit(is_complete=False)
-        return int(step.prompts[0]["object_id"]) if step.prompts else 0
+        return self._add(correction, Effect.EXTEND)
 
     def select(self, frame: int, x: float, y: float) -> int:
         """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
-        return self.add(Correction(frame, add=((x, y),)))
+        return self._add(Correction(frame, add=((x, y),)), Effect.TRIM)
 
     def propose(self, proposer: Proposer) -> None:
         """Add the prompts that a proposer makes for each shot to the last step; `track` applies them."""
@@ -158,6 +146,11 @@ class Session:
         except (Exception, KeyboardInterrupt):
             self._restart()
             raise
+
+    def finish(self) -> None:
+        """Run `track` to its end."""
+        for _ in self.track():
+            pass
 
     @property
     def pending(self) -> int:
@@ -192,11 +185,27 @@ class Session:
 
     def masks(self, object_id: int | None = None) -> Iterator[Mask]:
         """Finish tracking, then yield the mask of one object or of all in each frame, bool [H, W]."""
-        for _ in self.track():
-            pass
+        self.finish()
         return (self.mask(position, object_id) for position in range(len(self.results)))
 
     # Corrections
+
+    def _add(self, correction: Correction, effect: Effect) -> int:
+        """Apply a correction whose points to add have this effect."""
+        position = self._position_of(correction.frame)
+        step = self.results.begin(correction)
+        self._restart()
+        try:
+            for prompt in _split(correction, position):
+                self._apply(replace(prompt, effect=effect))
+            if correction.redraw and not correction.changes_frame:
+                self._propose_redrawing(position, correction.object_id)
+        except BaseException:
+            self.results.undo()
+            self.results.undone.clear()
+            raise
+        self.results.commit(is_complete=False)
+        return int(step.prompts[0]["object_id"]) if step.prompts else 0
 
     def _apply(self, prompt: Prompt) -> None:
         """Complete a user's prompt, store it in the last step, and change its frame."""
@@ -209,7 +218,7 @@ class Session:
             return
         complete, logits = answer
         if complete.object_id > _MAX_ID:
-            raise InputError(f"frame {prompt.position}: no free object ID; correct one of the {_MAX_ID} objects")
+            raise InputError(f"no free object ID; correct one of the {_MAX_ID} objects")
         probability = to_probability(2 * logits)
         if prompt.mask is not None and complete.mask is prompt.mask:  # as it was painted, in all its detail
             probability = prompt.mask.astype(np.float32)
@@ -337,9 +346,10 @@ class Session:
         return Layers(self.results, position, tracker.shot.map_shape(position))
 
     def _read_images(self, positions: range) -> Iterator[NDArray[np.uint8]]:
-        if isinstance(self._frames, (Sequence, np.ndarray)):
+        if hasattr(self._frames, "__getitem__"):
             return (_to_frame(position, self._frames[position]).image for position in positions)
-        return (frame.image for frame in islice(self._frames, positions.start, positions.stop))
+        first, last = (self.results.frame_times[positions[end]].index for end in (0, -1))
+        return (frame.image for frame in read_frames(cast("Iterable[Frame]", self._frames), first, last + 1))
 
 
 def _split(correction: Correction, position: int) -> Iterator[Prompt]:

@@ -14,7 +14,7 @@ from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
 from isomer.networks.sam2 import Memory, Sam2
-from isomer.tracking.close_up import CERTAIN, CloseUp, place_window
+from isomer.tracking.close_up import CERTAIN, CloseUp, place_window, prefer_large
 from isomer.tracking.geometry import box_around, cell_at, draw_box, draw_points, spread_points
 from isomer.tracking.prompt import Box, Prompt
 
@@ -23,7 +23,6 @@ _NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
 _TOLERANCE = 0.9  # fraction of the best agreement that a rough map needs
 _MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
-_NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask at a point is preferred
 _LARGE_BOX = 0.7  # fraction of the frame from which on SAM 2 takes the background for the content of a box
 _SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
 
@@ -70,7 +69,7 @@ class Tracker:
             yield
 
     def segment(self, prompt: Prompt) -> Logits:
-        """Return the logits of a prompt's object in its frame: rather a whole person than a shirt."""
+        """Return the logits of a prompt's object in its frame."""
         shape = self.shot.map_shape(prompt.position)
         if prompt.mask is not None:
             return resize_map(np.where(prompt.mask, CERTAIN, -CERTAIN), *shape)
@@ -84,9 +83,7 @@ class Tracker:
             candidates = close_up.decode(add, prompt.remove, prompt.box)
             best = max(candidates, key=lambda c: c.quality + 2 * iou(draw_box(box_around(c.mask), shape), inside))
             return np.where(inside, best.logits, -CERTAIN)
-        candidates = close_up.decode(prompt.add, prompt.remove)
-        needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
-        return max(candidates, key=lambda c: (c.quality >= needed, np.count_nonzero(c.mask))).logits
+        return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
 
     def track(
         self, prompts: Sequence[Prompt], read_mask: Callable[[int], Mask], earlier: Sequence[Prompt] = ()
@@ -103,7 +100,7 @@ class Tracker:
             return
         start = next(iter(references))
         first = _Trail(self, references)
-        logits = first.advance(start, read_mask(start))
+        logits = first.advance(start, read_mask(start), [prompt for prompt in earlier if prompt.position == start])
         trails = {1: first, -1: first.copy()}
         last = dict.fromkeys(trails, TrackedFrame(start, to_probability(_SHARPNESS * logits), is_key=True))
         yield last[1]
