@@ -1,173 +1,144 @@
-"""J&F of sequences after each click of a simulated user.
+"""Accuracy and delay after each click of a simulated person.
 
-    python benchmarks/corrections.py DATASET... [--clicks 5] [--every 3] [--true-masks | --fading] [--redraw]
+    python benchmarks/corrections.py FOLDER [--clips NAME ...] [--clicks 3] [--from-nothing] [--sheets FOLDER]
 
-The user selects the frame with the most wrong pixels, and clicks into the middle of its largest wrong region, to add or
-to remove it. Project files are created once, in --projects; each run removes their earlier corrections. J and F follow
-the official protocol.
+The folder has everyday clips, as for `everyday.py`, or is a dataset in the DAVIS layout. The person takes the frame
+with the lowest J, and clicks where its error is thickest, to add or to remove. On everyday clips the score is J, and
+the person stops once a clip is whole; on a dataset it is J&F by the official protocol. Times are processor seconds:
+until the clicked frame is there, after `Session.prepare`, and for each of the other frames.
 """
 
 from __future__ import annotations
 
 import argparse
 import time
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
 import cv2
 import numpy as np
+from everyday import WHOLE
 
+from isomer import Session
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.masks import Mask
-from isomer.media.annotations.rle import encode_rle
+from isomer.media import FrameSource, open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
-from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
-from isomer.pipeline import add_corrections, find_objects, open_project
-from isomer.results.project import read_project
-from isomer.segment.edges.stream import refine_edges
-from isomer.segment.key_frames import Prediction
-from isomer.segment.segmenter import upsample_predictions
-from isomer.spool import probability_from_uint8
+from isomer.pipeline import read_results, select_maps
+from isomer.pipeline.store import create_results
+from isomer.tracking.geometry import depth_in
 
-User = Callable[[Sequence[int], Sequence[Mask], Sequence[Mask]], Correction | None]
-"""Corrects one of the frames, given with their masks and their true masks; None if all pixels are right."""
+Masks = Mapping[int, Mask]
+"""Masks by frame index."""
 
 
 class Score(NamedTuple):
-    """Score of a sequence after some clicks.
+    """A clip after some clicks."""
 
-    Attributes:
-        accuracy: Mean J&F of the frames in percent.
-        seconds: Time to correct the maps of the sequence.
-    """
-
-    accuracy: float
-    seconds: float
+    accuracy: float  # in percent
+    worst: float  # lowest J of a frame
+    click_seconds: float = np.nan
+    frame_seconds: float = np.nan
 
 
-def click_on_error(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence[Mask]) -> Correction | None:
-    """Click into the middle of the largest wrong region of the frame with the most wrong pixels."""
-    worst = _find_worst(masks, truth)
-    errors = [truth[worst] & ~masks[worst], masks[worst] & ~truth[worst]]
-    regions = [(area, region, is_missing) for is_missing, error in zip((True, False), errors, strict=True)
-               for area, region in _regions(error)]  # fmt: skip
-    if not regions:
-        return None
-    _, region, is_missing = max(regions, key=lambda entry: entry[0])
-    depth = cv2.distanceTransform(np.pad(region.view(np.uint8), 1), cv2.DIST_L2, 5)[1:-1, 1:-1]
-    row, column = np.unravel_index(int(depth.argmax()), depth.shape)
-    height, width = depth.shape
-    point = ((float(column) + 0.5) / width, (float(row) + 0.5) / height)
-    return Correction(frames[worst], **{"add" if is_missing else "remove": (point,)})
+def jaccard(mask: Mask, truth: Mask) -> float:
+    """Return J; 1 if both masks are empty."""
+    return np.count_nonzero(mask & truth) / union if (union := np.count_nonzero(mask | truth)) else 1.0
 
 
-def click_without_holding(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence[Mask]) -> Correction | None:
-    """Click as `click_on_error` does, with the fading corrections of version 0.2."""
-    correction = click_on_error(frames, masks, truth)
-    return correction and replace(correction, holds=False)
+def choose_click(masks: Masks, truth: Masks) -> tuple[int, int, int, bool]:
+    """Return the frame, x and y in pixels, and whether to remove."""
+    index = min(truth, key=lambda index: jaccard(masks[index], truth[index]))
+    depths = np.stack([depth_in(truth[index] & ~masks[index]), depth_in(masks[index] & ~truth[index])])
+    is_wrong, y, x = np.unravel_index(depths.argmax(), depths.shape)
+    return index, int(x), int(y), bool(is_wrong)
 
 
-def paint_true_mask(frames: Sequence[int], masks: Sequence[Mask], truth: Sequence[Mask]) -> Correction | None:
-    """Replace the mask of the frame with the most wrong pixels by the true one: what better clicks could reach."""
-    worst = _find_worst(masks, truth)
-    return Correction(frames[worst], mask=dict(encode_rle(truth[worst].view(np.uint8))))
+def score_masks(masks: Masks, truth: Masks, with_boundary: bool) -> Score:
+    """Return the mean J or J&F, and the lowest J."""
+    measures = [RegionSimilarity(), BoundaryAccuracy()][: 1 + with_boundary]
+    for index, true in truth.items():
+        for measure in measures:
+            measure.step(masks[index] * np.uint8(255), true * np.uint8(255))
+    worst = min(jaccard(masks[index], true) for index, true in truth.items())
+    return Score(100 * float(np.mean([measure.result().mean for measure in measures])), worst)
 
 
-def _find_worst(masks: Sequence[Mask], truth: Sequence[Mask]) -> int:
-    return max(range(len(masks)), key=lambda position: int((masks[position] ^ truth[position]).sum()))
+def click_through(frames: FrameSource, session: Session, truth: Masks, clicks: int, is_dataset: bool) -> list[Score]:
+    """Return the scores after 0 to `clicks` clicks."""
+
+    def read_masks() -> Masks:
+        return {frame.index: frame.mask() for frame in read_results(frames, session.results, VideoOptions())}
+
+    masks = read_masks()
+    scores = [score_masks(masks, truth, is_dataset)]
+    while len(scores) <= clicks and (is_dataset or scores[-1].worst < WHOLE):
+        index, x, y, remove = choose_click(masks, truth)
+        next(session.prepare(index))
+        start = time.process_time()
+        session.click(index, x, y, remove=remove)
+        clicked = time.process_time()
+        session.finish()
+        seconds = clicked - start, (time.process_time() - clicked) / len(masks)
+        masks = read_masks()
+        scores.append(Score(*score_masks(masks, truth, is_dataset)[:2], *seconds))
+    return scores + [Score(*scores[-1][:2])] * (clicks + 1 - len(scores))
 
 
-def _regions(error: Mask) -> Iterator[tuple[int, Mask]]:
-    """Yield the area and the mask of each connected region."""
-    count, labels, statistics, _ = cv2.connectedComponentsWithStats(error.view(np.uint8), connectivity=4)
-    for label in range(1, count):
-        yield int(statistics[label, cv2.CC_STAT_AREA]), labels == label
+def write_sheet(path: Path, frames: FrameSource, session: Session) -> None:
+    """Write the cut-outs of all frames as one image."""
+    tiles = []
+    for frame, values in zip(frames, select_maps(session.results, VideoOptions()), strict=True):
+        size = 240, 240 * frame.image.shape[0] // frame.image.shape[1]
+        image, values = (cv2.resize(array, size, interpolation=cv2.INTER_AREA) for array in (frame.image, values))
+        tiles.append(np.where(values[..., None] > 127, image[..., ::-1], np.uint8([64, 177, 0])))
+    tiles += [np.zeros_like(tiles[0])] * (-len(tiles) % 6)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    cv2.imwrite(str(path), np.vstack([np.hstack(tiles[start : start + 6]) for start in range(0, len(tiles), 6)]))
 
 
-def read_masks(project: Path, positions: Sequence[int]) -> list[Mask]:
-    """Return the masks of some frames, as `isomer segment` writes them."""
-    with open_project(project) as opened:
-        maps = opened.results.main_maps
-        predictions = (
-            Prediction(frame, probability_from_uint8(maps[position]), None)
-            for position, frame in enumerate(opened.frames)
-            if position in positions
-        )
-        return [result.mask(0.5) for result, _ in refine_edges(upsample_predictions(predictions), "refined")]
-
-
-def score_masks(masks: Sequence[Mask], truth: Sequence[Mask]) -> float:
-    """Return the mean J&F in percent."""
-    j, f = RegionSimilarity(), BoundaryAccuracy()
-    for mask, true in zip(masks, truth, strict=True):
-        for measure in (j, f):
-            measure.step(mask * np.uint8(255), true * np.uint8(255))
-    return 50 * (j.result().mean + f.result().mean)
-
-
-def correct_sequence(
-    project: Path,
-    annotations: Sequence[Path],
-    clicks: int,
-    every: int,
-    user: User = click_on_error,
-    redraw: bool = False,
-) -> list[Score]:
-    """Return the scores of a sequence after 0 to `clicks` corrections, and with `redraw` after redrawing it."""
-    project.write_text(read_project(project).with_corrections(()).to_json())
-    positions = range(1, len(annotations) - 1, every)  # the official protocol leaves out the first and the last frame
-    truth = [read_gray(annotations[position]) > 0 for position in positions]
-    scores, seconds = [], 0.0
-    for count in range(clicks + 1 + redraw):
-        masks = read_masks(project, positions)
-        scores.append(Score(score_masks(masks, truth), seconds))
-        correction = user(positions, masks, truth)
-        start = time.perf_counter()
-        if correction is not None and count < clicks:
-            add_corrections(project, [correction])
-        elif redraw and count == clicks:
-            add_corrections(project, [Correction(0, redraw=True)])
-        seconds = time.perf_counter() - start
-    return scores
+def find_clips(folder: Path) -> Iterator[tuple[str, Path, dict[int, Path]]]:
+    """Yield the name, the frames and the true masks of each clip."""
+    if videos := sorted(folder.glob("*.mp4")):
+        for video in videos:
+            yield video.stem, video, {int(path.stem): path for path in sorted(video.with_suffix("").glob("*.png"))}
+        return
+    frame_folders = find_frame_folders(folder)
+    for name, files in find_mask_files(folder).items():
+        # The official protocol leaves out the first and the last frame.
+        yield name, frame_folders[name], dict(list(enumerate(files[frame] for frame in sorted(files)))[1:-1])
 
 
 def main() -> None:
-    """Print the scores of each sequence, and the mean of each dataset."""
+    """Print the scores of each clip and their mean."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("datasets", type=Path, nargs="+", help="datasets in the DAVIS layout")
-    parser.add_argument("--clicks", type=int, default=5, help="clicks per sequence")
-    parser.add_argument("--true-masks", action="store_true", help="paint the true mask of the frame instead")
-    parser.add_argument("--fading", action="store_true", help="use the corrections of version 0.2")
-    parser.add_argument("--redraw", action="store_true", help="redraw the sequence after the last click")
-    parser.add_argument("--every", type=int, default=1, help="score every N-th frame")
-    parser.add_argument("--projects", type=Path, default=Path("projects"), help="folder for project files")
+    parser.add_argument("folder", type=Path, help="everyday clips, or a dataset in the DAVIS layout")
+    parser.add_argument("--clips", nargs="+", metavar="NAME", help="measure only these clips")
+    parser.add_argument("--clicks", type=int, default=3, help="largest number of clicks per clip")
+    parser.add_argument("--from-nothing", action="store_true", help="begin without the network's masks")
+    parser.add_argument("--sheets", type=Path, help="folder for an image of each clip's last cut-outs")
     arguments = parser.parse_args()
-    cv2.setNumThreads(1)
-    user = paint_true_mask if arguments.true_masks else click_without_holding if arguments.fading else click_on_error
-    counts = [*range(arguments.clicks + 1), *["redrawn"] * arguments.redraw]
-    print(f"| J&F by number of clicks | {' | '.join(map(str, counts))} | seconds |")
-    print(f"| --- |{' --- |' * (len(counts) + 1)}")
-    for dataset in arguments.datasets:
-        folders, rows = find_frame_folders(dataset), []
-        for name, truth in find_mask_files(dataset).items():
-            project = arguments.projects / dataset.name / f"{name}.isomer.json"
-            if not project.exists():
-                project.parent.mkdir(parents=True, exist_ok=True)
-                find_objects(folders[name], VideoOptions(), project)
-            paths = [truth[frame] for frame in sorted(truth)]
-            rows.append(correct_sequence(project, paths, arguments.clicks, arguments.every, user, arguments.redraw))
-            _print_row(name, rows[-1:])
-        _print_row(f"**{dataset.name}**", rows)
-
-
-def _print_row(name: str, rows: Sequence[Sequence[Score]]) -> None:
-    accuracies = (f"{np.mean([score.accuracy for score in scores]):.1f}" for scores in zip(*rows, strict=True))
-    seconds = max(score.seconds for scores in rows for score in scores)
-    print(f"| {name} | {' | '.join(accuracies)} | {seconds:.1f} |", flush=True)
+    print(f"| clicks: score (worst J) | {' | '.join(map(str, range(arguments.clicks + 1)))} |")
+    print(f"| --- |{' --- |' * (arguments.clicks + 1)}")
+    rows = []
+    for name, path, files in find_clips(arguments.folder):
+        if arguments.clips and name not in arguments.clips:
+            continue
+        frames, truth = open_frames(path), {index: read_gray(file) > 0 for index, file in files.items()}
+        with Session(frames, None if arguments.from_nothing else create_results(frames, VideoOptions())) as session:
+            rows.append(click_through(frames, session, truth, arguments.clicks, is_dataset=path.is_dir()))
+            if arguments.sheets:
+                write_sheet(arguments.sheets / f"{name}.png", frames, session)
+        print(f"| {name} | {' | '.join(f'{s.accuracy:.1f} ({100 * s.worst:.0f})' for s in rows[-1])} |", flush=True)
+    accuracy, worst, click_seconds, frame_seconds = np.transpose(rows, (2, 0, 1))
+    print(f"| **mean** | {' | '.join(f'{value:.1f}' for value in accuracy.mean(0))} |")
+    print(f"| **whole** | {' | '.join(map(str, (worst >= WHOLE).sum(0)))} |")
+    if np.isfinite(click_seconds).any():
+        print(f"\nLargest loss by a click: {max(-np.diff(accuracy).min(), 0):.1f}.", end=" ")
+        print(f"Median seconds: {np.nanmedian(click_seconds):.2f} a click, {np.nanmedian(frame_seconds):.2f} a frame.")
 
 
 if __name__ == "__main__":

@@ -59,6 +59,8 @@ class ClickReader:
         goes from the whole shot.
         """
         if prompt.mask is not None or prompt.box:
+            if prompt.box and min(np.multiply(prompt.box[2:], self._shape[::-1])) < 1:  # a slip of the hand
+                return None
             logits = self._tracker.segment(prompt)
             object_id = prompt.object_id or self._find_owner(logits > 0) or self._free_id
             prompt = replace(prompt, object_id=object_id, effect=Effect.REPLACE)

@@ -20,6 +20,7 @@ from isomer.masks import Mask, Probability, to_probability
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.frame import read_frames
+from isomer.media.labels import object_ids
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.detail import DetailRefiner
@@ -197,7 +198,9 @@ class Session:
         self._restart()
         try:
             for prompt in _split(correction, position):
-                self._apply(replace(prompt, effect=effect))
+                hides_all = not prompt.object_id and prompt.mask is not None and not prompt.mask.any()
+                for object_id in object_ids(self.results.labels[position]) if hides_all else [prompt.object_id]:
+                    self._apply(replace(prompt, object_id=object_id, effect=effect))
             if correction.redraw and not correction.changes_frame:
                 self._propose_redrawing(position, correction.object_id)
         except BaseException:
