@@ -20,7 +20,7 @@ MAP_SIZE = 512
 KEY_INTERVAL = 6
 """Largest distance between two key frames, in frames."""
 _BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
-_CACHED_BLOCKS = 3  # limits memory to about 220 MB
+_CACHED_BLOCKS = 4  # two for each direction of tracking; at most 300 MB
 _MAX_MOTION = 0.06  # of the fastest pixels between two key frames, as a fraction of the diagonal
 
 

@@ -10,10 +10,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.click_regions import find_cells
+from isomer._legacy.corrections.close_up import BACKGROUND, CloseUp, box_points
 from isomer._legacy.corrections.shot_corrections import draw_box
 from isomer.masks import Logits, Mask, touched_regions
 from isomer.networks.sam2 import Memory, PointKind, PromptPoint
-from isomer.objects.close_up import BACKGROUND, CloseUp, box_points
 
 _CLICK_RADIUS = 3  # pixels around a click that follow it, whatever the network says
 _LARGE = 0.15  # fraction of an object from which on a removed part is more than a detail of its outline

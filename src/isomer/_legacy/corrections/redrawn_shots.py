@@ -12,7 +12,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.click_regions import find_cells
+from isomer._legacy.corrections.close_up import CloseUp
 from isomer._legacy.corrections.corrected_frame import CorrectedFrame
+from isomer._legacy.corrections.redrawing import Redrawer, replace_object
+from isomer._legacy.corrections.references import Reference, nearest_memories, select_references
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import find_affected_frames
 from isomer._legacy.cuts import split_into_shots
@@ -25,10 +28,7 @@ from isomer.media.annotations.rle import decode_rle
 from isomer.media.images.resize import downscale, network_size
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.networks.sam2 import PointKind
-from isomer.objects.close_up import CloseUp
 from isomer.objects.detail import DetailRefiner
-from isomer.objects.redrawing import Redrawer, replace_object
-from isomer.objects.references import Reference, nearest_memories, select_references
 from isomer.objects.tracked_object import EditedMaps, FrameTime
 from isomer.runtime import Runtime
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8

@@ -8,9 +8,9 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.close_up import CloseUp
 from isomer.masks import Logits, Probability, iou, to_logits
 from isomer.networks.sam2 import Memory
-from isomer.objects.close_up import CloseUp
 
 _MIN_AGREEMENT = 0.5  # IoU with the maps of other frames below which SAM 2 cannot follow the object
 _TOLERANCE = 0.9  # fraction of the best agreement that a reference needs

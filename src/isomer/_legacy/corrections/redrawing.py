@@ -8,10 +8,10 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.close_up import BACKGROUND, CloseUp
+from isomer._legacy.corrections.references import Reference, nearest_memories
 from isomer.masks import Logits, Mask, Probability, iou, to_probability, touched_regions
 from isomer.networks.sam2 import Memory
-from isomer.objects.close_up import BACKGROUND, CloseUp
-from isomer.objects.references import Reference, nearest_memories
 
 _MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
 _CERTAIN = 0.9  # mean probability of a certain region
