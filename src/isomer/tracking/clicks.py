@@ -8,7 +8,6 @@ from dataclasses import replace
 import numpy as np
 
 from isomer.masks import Logits, Mask, iou, touched_regions
-from isomer.media.labels import resize_labels
 from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, prefer_large
 from isomer.tracking.geometry import (
     box_around,
@@ -17,6 +16,7 @@ from isomer.tracking.geometry import (
     coverage,
     depth_in,
     distance_to,
+    draw_box,
     draw_points,
     spread_points,
     subtract,
@@ -62,7 +62,8 @@ class ClickReader:
             if prompt.box and min(np.multiply(prompt.box[2:], self._shape[::-1])) < 1:  # a slip of the hand
                 return None
             logits = self._tracker.segment(prompt)
-            object_id = prompt.object_id or self._find_owner(logits > 0) or self._free_id
+            areas = [logits > 0, *([draw_box(prompt.box, self._shape)] if prompt.box else [])]
+            object_id = next(filter(None, [prompt.object_id, *map(self._find_covered, areas)]), self._free_id)
             prompt = replace(prompt, object_id=object_id, effect=Effect.REPLACE)
         elif prompt.add:
             prompt, logits = self._add(prompt)
@@ -89,7 +90,7 @@ class ClickReader:
             points = [*prompt.add, *spread_points(max((c.mask for c in candidates), key=np.count_nonzero), 4)]
             whole = max(self._filter(close_up.decode(points, remove), points, remove), key=lambda c: c.quality)
             thing = whole if whole.quality > _CLEAR else thing
-        owner = prompt.object_id or self._find_owner(thing.mask | clicked)
+        owner = prompt.object_id or self._find_covered(thing.mask) or self._find_attached(thing.mask | clicked)
         own = self._layers.mask_of(owner)
         if coverage(own, thing.mask) > 0.5:
             thing = self._grow(close_up, thing, own, prompt.add, remove)
@@ -192,14 +193,20 @@ class ClickReader:
         ]
         return [candidate for candidate, count in zip(candidates, errors, strict=True) if count == min(errors)]
 
-    def _find_owner(self, mask: Mask) -> int:
-        """Return the ID of the object that a mask overlaps or is attached to; 0 if there is none."""
-        mask = resize_labels(mask.view(np.uint8), self._shape) > 0
-        counts = np.bincount(self._layers.owners[self._layers.mask & (distance_to(mask) <= _TOUCH)], minlength=2)
+    def _find_covered(self, mask: Mask) -> int:
+        """Return the ID of the object that has much in common with a mask; 0 if there is none."""
+        object_id, own = self._find_most_frequent(mask)
+        return object_id if max(coverage(mask, own), coverage(own, mask)) > _MIN_SHARE else 0
+
+    def _find_attached(self, mask: Mask) -> int:
+        """Return the ID of the object that a mask is attached to; 0 if there is none."""
+        object_id, own = self._find_most_frequent(distance_to(mask) <= _TOUCH)
+        return object_id if max(contact(mask, own), contact(own, mask)) > _MIN_CONTACT else 0
+
+    def _find_most_frequent(self, area: Mask) -> tuple[int, Mask]:
+        counts = np.bincount(self._layers.owners[self._layers.mask & area], minlength=2)
         object_id = int(counts[1:].argmax()) + 1
-        own = self._layers.mask_of(object_id)
-        overlap = max(coverage(mask, own), coverage(own, mask))
-        return object_id if overlap > _MIN_SHARE or max(contact(mask, own), contact(own, mask)) > _MIN_CONTACT else 0
+        return object_id, self._layers.mask_of(object_id)
 
     def _find_clicked(self, point: Point) -> int:
         """Return the ID of the object at or near a point; 0 if there is none."""

@@ -223,8 +223,8 @@ class Session:
         if complete.object_id > _MAX_ID:
             raise InputError(f"no free object ID; correct one of the {_MAX_ID} objects")
         probability = to_probability(2 * logits)
-        if prompt.mask is not None and complete.mask is prompt.mask:  # as it was painted, in all its detail
-            probability = prompt.mask.astype(np.float32)
+        if prompt.mask is not None and complete.mask is prompt.mask and prompt.mask.size >= logits.size:
+            probability = prompt.mask.astype(np.float32)  # as it was painted, in all its detail
             layers = Layers(self.results, prompt.position, probability.shape)
         layers.draw(complete, probability)
         if prompt.mask is not None and not prompt.mask.any():  # the object is hidden in this frame only
