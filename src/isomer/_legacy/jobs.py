@@ -30,7 +30,7 @@ from isomer._legacy.cuts import add_backward_flow
 from isomer._legacy.migration import migrate
 from isomer.media import Frame, FrameSource, SegmentedFrame
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import EditedMaps, FrameTime, MapSequence
+from isomer.objects.tracked_object import FrameTime, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
 from isomer.results import Results
@@ -116,14 +116,6 @@ class JobResults:
         """Return what applies corrections to the maps."""
         prefix = self._folder / f"corrected-{self._threshold:.2f}"
         return CorrectionCache(prefix, self._shots, self.maps, self.objects(), self._threshold, self._report)
-
-    def corrected(
-        self, corrections: Sequence[CorrectionData], frame: int | None = None
-    ) -> tuple[EditedMaps, VideoObjects]:
-        """Return the maps and the objects with corrections, stored for the next call; or those for one `frame`."""
-        cache = self.open_cache()
-        parsed = [Correction.from_dict(dict(correction)) for correction in corrections]
-        return cache.apply(parsed, store=True) if frame is None else cache.apply_to_frame(parsed, frame)
 
     def _track_objects(self, path: Path) -> None:
         frames = (

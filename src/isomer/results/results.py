@@ -344,9 +344,11 @@ class Results:
             return
         number = len(self.steps) - 1
         if number:
-            before = self.at_step(number - 1)
+            before, correction = self.at_step(number - 1), self.steps[-1].correction
+            clicked = correction.frame if correction else 0  # it comes first, as the best frame of a new object
+            positions = sorted(self.changed_positions(number), key=lambda n: self.frame_times[n].index != clicked)
             self.steps[-1].objects = update_objects(
-                before.steps[-1].objects, self.frame_times, before.labels, self.labels, self.changed_positions(number)
+                before.steps[-1].objects, self.frame_times, before.labels, self.labels, positions
             )
         else:
             self.steps[-1].objects = objects_in(self.labels, self.frame_times)

@@ -14,7 +14,6 @@ from pathlib import Path
 from isomer._legacy.archive import create_archive, read_edits, read_objects, store_edits, store_objects
 from isomer._legacy.corrections.apply import apply_corrections
 from isomer._legacy.corrections.shot_frames import ShotReader
-from isomer._legacy.corrections.video_corrector import VideoCorrector
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import EditedMaps, MapSequence
@@ -31,7 +30,7 @@ class CorrectionCache:
     objects: VideoObjects
     threshold: float
     report: Callable[[int, int], object]
-    project: zipfile.ZipFile | None = None  # may have a result, see `include_in_project`
+    project: zipfile.ZipFile | None = None  # that of a project from the server has the result of its corrections
 
     def apply(self, corrections: Sequence[Correction], *, store: bool = False) -> tuple[EditedMaps, VideoObjects]:
         """Return the maps and the objects after corrections; `store` keeps the result of quick ones too."""
@@ -53,38 +52,10 @@ class CorrectionCache:
                 _store(archive, maps, objects)
         return maps, objects
 
-    def apply_to_frame(self, corrections: Sequence[Correction], index: int) -> tuple[EditedMaps, VideoObjects]:
-        """Return maps and labels that are right in one frame; for that of the last correction this is much faster.
-
-        After an object was added in another frame, single pixels may differ from those of `apply`.
-        """
-        times = self.objects.frame_times
-        positions = {frame.index: position for position, frame in enumerate(times)}
-        done = max((n for n, c in enumerate(corrections, 1) if c.redraw or not c.holds), default=0)
-        while done < len(corrections) and corrections[-1].frame == index:
-            maps, objects = self.apply(corrections[:done], store=True)
-            labels, rest = EditedMaps(objects.labels), [(positions[c.frame], c) for c in corrections[done:]]
-            corrector = VideoCorrector(self.reader, maps, objects, rest, self.threshold)
-            done += corrector.write_last_frame(maps, labels)
-            if done == len(corrections):
-                return maps, VideoObjects(list(corrector.objects.values()), times, labels)
-        return self.apply(corrections, store=True)
-
     def _read(self, path: Path | io.BytesIO) -> tuple[EditedMaps, VideoObjects]:
         with zipfile.ZipFile(path) as archive:
             maps, labels = read_edits(archive, "maps", self.maps), read_edits(archive, "objects", self.objects.labels)
             return maps, VideoObjects(read_objects(archive), self.objects.frame_times, labels)
-
-
-def include_in_project(
-    path: Path, corrections: Sequence[Correction], threshold: float, maps: EditedMaps, objects: VideoObjects
-) -> None:
-    """Add the result of corrections to the zip of a project: from frames of another size it would differ."""
-    content = io.BytesIO()
-    with zipfile.ZipFile(content, "w") as archive:
-        _store(archive, maps, objects)
-    with zipfile.ZipFile(path, "a") as project:
-        project.writestr(_entry_name(corrections, threshold), content.getvalue())
 
 
 def _store(archive: zipfile.ZipFile, maps: EditedMaps, objects: VideoObjects) -> None:

@@ -105,11 +105,6 @@ class ShotCorrector:
         self._memory.add(position, features.keys, masks.labels, original.labels)
         return object_ids(masks.labels)
 
-    def read_corrected_frame(self, position: int) -> tuple[NDArray[np.uint8], LabelMap]:
-        """Return the map and the labels that `write` gives a corrected frame."""
-        key_frame = self._correct_key_frame(self._shot[position - self._shot[0].position])
-        return self._correct_maps(position, key_frame.change, key_frame)
-
     def find_added_objects(self, position: int) -> dict[int, Mask]:
         """Return the masks of the objects that corrections have added to a frame, by ID."""
         return find_added_objects(self._read_masks(position).labels, self._corrected[position].labels)

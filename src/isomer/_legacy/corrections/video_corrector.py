@@ -29,7 +29,7 @@ class _Step(NamedTuple):
 
 
 class VideoCorrector:
-    """Applies corrections, given with the positions of their frames, to whole shots or to the last frame."""
+    """Applies corrections, given with the positions of their frames, to whole shots."""
 
     def __init__(
         self,
@@ -51,14 +51,6 @@ class VideoCorrector:
                 step.shot.follow_added_objects(step.position, step.added, report)
             if step.ends_shot:
                 step.shot.write(maps, labels, report)
-
-    def write_last_frame(self, maps: EditedMaps, labels: EditedMaps) -> int:
-        """Write only the last corrected frame, or the first with an added object; return the number of corrections."""
-        for count, shot, position, added, _ in self._correct_frames():
-            if added or count == len(self._corrections):
-                maps[position], labels[position] = shot.read_corrected_frame(position)
-                return count
-        return 0
 
     def _correct_frames(self) -> Iterator[_Step]:
         """Correct frame after frame. A shot is in memory only from its first correction to its last."""
