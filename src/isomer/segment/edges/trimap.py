@@ -50,13 +50,13 @@ def find_unknown_region(
         probability: Its probability map, float32 [H, W].
         diagonal: Diagonal of the coarse grid in cells.
         margin: Cells around the unknown region to include.
-        is_averaged: Whether a cell has the mean color of its pixels, or that at its center.
+        is_averaged: Whether a cell has the mean of its pixels, or the value at its center.
     """
     shrink: Callable[..., object] = downscale if is_averaged else cv2.resize
     height, width = probability.shape
     cell_size = max(1, round(float(np.hypot(height, width)) / diagonal))
     rows, columns = -(-height // cell_size), -(-width // cell_size)
-    coarse = np.asarray(cv2.resize(probability, (columns, rows)), np.float32)  # it is smooth, and needs no means
+    coarse = np.asarray(shrink(probability, (columns, rows)), np.float32)
     is_object, is_background = ((side >= _CERTAIN).view(np.uint8) for side in (coarse, 1 - coarse))
     disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * round(_REACH * diagonal) + 1,) * 2)
     is_certain = cv2.max(cv2.erode(is_object, disc), cv2.erode(is_background, disc))
