@@ -101,6 +101,8 @@ _PRORES = Encoding(
     (".mov",),
     keeps_color_space=True,
 )
+_COMMON_COLOR_SPACES = {(1, 1, 1), (9, 16, 9), (9, 18, 9)}
+"""BT.709, PQ and HLG, as primaries, transfer and matrix. Of most others, prores_aw would not state the transfer."""
 _HEVC = Encoding(
     "libx265",
     "yuv420p10le",
@@ -297,8 +299,11 @@ open_vp9 = partial(VideoWriter, encoding=_VP9)
 open_hevc = partial(VideoWriter, encoding=_HEVC)
 """Open a 10-bit HEVC video in MP4, QuickTime or Matroska, in the color space of the source."""
 
-open_prores = partial(VideoWriter, encoding=_PRORES)
-"""Open a ProRes 4444 video with straight alpha in QuickTime, for editing, in the color space of the source."""
+
+def open_prores(path: Path, source: Source, transaction: FileTransaction) -> VideoWriter:
+    """Open a ProRes 4444 video with straight alpha in QuickTime, for editing, in the color space of the source."""
+    is_common = get_source_color_space(source) in _COMMON_COLOR_SPACES
+    return VideoWriter(path, source, transaction, _PRORES if is_common else replace(_PRORES, codec="prores_ks"))
 
 
 def _exact_time_base(fps: Fraction) -> Fraction:
