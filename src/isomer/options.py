@@ -28,6 +28,7 @@ FLOWS = ("dis", "raft")
 FITS = ("cover", "contain", "stretch")
 EDGES = ("map", "refined", "matte")
 _MIN_CROP = 16  # smallest width and height of a part of the frame, in pixels
+_MAX_HELD = 1024  # largest number of frames that an option keeps in memory
 _MAX_REACH = 100  # largest number of pixels by which a mask grows, shrinks or is softened
 
 
@@ -147,6 +148,7 @@ class SegmenterOptions(OptionGroup):
         4,
         "largest temporal step of the flow; 1 for precomputed flow",
         minimum=1,
+        maximum=_MAX_HELD,
     )
     key_interval: int | None = option(
         None,
@@ -199,8 +201,8 @@ class SegmenterOptions(OptionGroup):
         metavar="X,Y,W,H",
         parse=parse_crop,
     )
-    batch: int = option(1, "frames per network call; more helps on a GPU only", minimum=1)
-    ahead: int = option(2, "frames that each stage prepares in advance; 0 saves memory", minimum=0)
+    batch: int = option(1, "frames per network call; more helps on a GPU only", minimum=1, maximum=_MAX_HELD)
+    ahead: int = option(2, "frames that each stage prepares in advance; 0 saves memory", minimum=0, maximum=_MAX_HELD)
     detail: int | None = option(
         None,
         "find limbs and outlines on close-ups of N x N pixels, at least 64; 0 turns it off",

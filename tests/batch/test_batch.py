@@ -592,3 +592,24 @@ def test_unknown_model_is_reported_before_any_video(
     command = ["batch", str(clip), "-o", str(tmp_path / "out"), "--model", "isomer_mobilenet", "-q"]
     assert main([*command, "--cpus", "1"]) == 2
     assert "isomer_mobilenet: unknown model" in capsys.readouterr().err
+
+
+def test_a_ray_for_this_machine_takes_a_loopback_address(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Ray reads the setting once, at its import; so this needs a new process, which ends before Ray starts."""
+    if find_spec("ray") is None:
+        pytest.skip("needs the extra cluster")
+    monkeypatch.delenv("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER")
+    program = """if True:
+        from isomer.batch import BatchOptions, Resources, ray_workers
+
+        def print_address(_):
+            import ray
+            assert not ray._private.ray_constants.ENABLE_RAY_CLUSTER  # else Ray would look for an outer address
+            print(ray.util.get_node_ip_address())
+            raise SystemExit
+
+        ray_workers._check_reachable = print_address
+        ray_workers.start_workers(BatchOptions(), Resources()).__enter__()
+    """
+    process = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+    assert process.stdout.strip() in ("127.0.0.1", "::1"), process.stderr

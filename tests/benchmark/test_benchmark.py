@@ -179,7 +179,7 @@ def test_chart_is_written(tmp_path: Path) -> None:
         ("speed=2", "--against speed=2: must be OPTION=VALUE"),
         ("size=big", "--size big: must be a whole number"),
         ("size=7", "--size 7: must be 64 to 4096"),
-        ("batch=0", "--batch 0: must be 1 or more"),
+        ("batch=0", "--batch 0: must be 1 to 1024"),
     ],
 )
 def test_invalid_comparisons_are_refused(option: str, message: str, capsys: pytest.CaptureFixture[str]) -> None:
@@ -192,7 +192,7 @@ def test_invalid_comparisons_are_refused(option: str, message: str, capsys: pyte
     [
         ("--repeats", "0", "--repeats 0: must be 1 to 1000000"),
         ("--rounds", "-1", "--rounds -1: must be 1 to 1000000"),
-        ("--batch", "0", "--batch 0: must be 1 or more"),
+        ("--batch", "0", "--batch 0: must be 1 to 1024"),
         ("--frames", "1", "--frames 1: must be 2 to 1000000"),
         ("--size", "1000000", "--size 1000000: must be"),
     ],

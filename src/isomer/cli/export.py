@@ -44,6 +44,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.model.zoo import create_model
     from isomer.runtime.export import export_network, export_package
 
+    max_pixels = max_pixels_of(arguments)
     if arguments.raw and arguments.format == "package":
         raise InputError("--raw: not supported by --format package; leave it out")
     if arguments.int8 and (arguments.format != "openvino" or arguments.raw):
@@ -62,7 +63,7 @@ def run(arguments: argparse.Namespace) -> int:
         from isomer.runtime.quantization import export_int8
         from isomer.segment.calibration import calibration_samples
 
-        samples = calibration_samples(network, arguments.int8, max_pixels_of(arguments))
+        samples = calibration_samples(network, arguments.int8, max_pixels)
         frames, mean, similarity = export_int8(network, out, samples)
         print_result(
             arguments,
