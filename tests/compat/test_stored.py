@@ -14,21 +14,21 @@ import numpy as np
 import pytest
 
 from isomer import formats
-from isomer._legacy.jobs import JobResults
 from isomer.batch.manifest import Manifest, read_settings
 from isomer.batch.options import BatchOptions
 from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.formats import BATCH_MANIFEST
 from isomer.output_settings import resume_options
+from isomer.results import Results
+from isomer.results.job import job_results
 from isomer.results.project import read_project
 from isomer.segment.dataset import read_settings as read_predictions
 from isomer.serve import tasks
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits
-from isomer.serve.preview import Preview
-from isomer.serve.source import open_upload
+from isomer.serve.preview import open_preview
 
 STORED = Path(__file__).with_name("stored")
 MEANS = (125.5, 78.3, 122.9, 145.3)  # of the frames of the first samples, as version 0.2 draws them
@@ -71,12 +71,12 @@ def test_jobs_keep_their_keys_and_give_all_results(tmp_path: Path) -> None:
     assert jobs.keys() == {DONE, QUEUED}
     folder = tmp_path / "jobs" / DONE
     said = json.loads((folder / "job.json").read_text())
-    assert jobs[DONE].to_dict() == {**said, "quality": "default", "corrections": []}
-    tasks.upgrade(folder, Limits(), lambda done, total: None)
-    assert len(json.loads((folder / "times.json").read_text())["times"]) == 12
-    preview = Preview(folder / "preview.mp4")
-    with JobResults(folder, open_upload(folder, Limits()), 0.5, preview.shots) as results:
-        assert len(results.maps) == len(list(preview.frames(range(12)))) == 12
+    added = {"quality": "default", "corrections": [], "undone": [], "progress": 1.0, "settings": {}}
+    assert jobs[DONE].to_dict() == said | added
+    old_files = {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+    tasks.upgrade(folder, [], 0.5, Limits(), lambda *progress: None)
+    assert len(Results.open(job_results(folder))) == len(list(open_preview(folder).frames(range(12)))) == 12
+    assert old_files == {path: path.read_bytes() for path in old_files}
 
 
 def in_json(name: str, change: Change) -> Callable[[Path], Path]:
@@ -121,7 +121,7 @@ LATER: dict[str, tuple[Callable[[Path], Path], Callable[[Path], object]]] = {
         in_json("maps/predictions.json", lambda c: c.update(format=2)),
         lambda p: read_predictions(p.parent),
     ),
-    "job": (in_json(f"jobs/{DONE}/job.json", lambda c: c.update(format=2)), read_job),
+    "job": (in_json(f"jobs/{DONE}/job.json", lambda c: c.update(format=3)), read_job),
     "job's key": (in_json(f"jobs/{DONE}/job.json", lambda c: c.update(owner="x")), read_job),
     "job's state": (in_json(f"jobs/{DONE}/job.json", lambda c: c.update(state="archived")), read_job),
     "prepared data": (in_flow, lambda path: find_sequences(path.parents[2])),

@@ -84,7 +84,7 @@ def test_corrections_of_earlier_projects_and_jobs_keep_their_effect():
         assert Correction.from_dict(correction.to_dict(), holds=False) == correction
     record = json.loads(Job(corrections=[{"frame": 5, "add": POINT.add}]).to_json())
     assert Correction.from_dict(Job.from_dict(record).corrections[0]) == POINT
-    del record["corrections_follow"]
+    record |= {"format": 1, "corrections_hold": True}
     saved_again = json.loads(Job.from_dict(record).to_json())
     assert Correction.from_dict(Job.from_dict(saved_again).corrections[0]) == earlier
     assert iou(correct(earlier)[1].labels[22] == 2, TRUTH[22] == 2) < 0.5

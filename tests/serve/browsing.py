@@ -173,7 +173,7 @@ def download(browser: Any, folder: Path, format_name: str) -> Path:
     folder.mkdir(exist_ok=True)
     before = set(folder.iterdir())
     browser.find_element("id", "more-formats").click()
-    browser.find_element("css selector", f"#formats [data-format={format_name}]").click()
+    browser.find_element("css selector", f"#formats [data-format='{format_name}']").click()
     return await_file(browser, folder, before)
 
 

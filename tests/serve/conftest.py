@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from isomer.options import VideoOptions
+from isomer.pipeline.store import open_session
 from isomer.serve.options import Limits
 from isomer.serve.tasks import segment
 
@@ -28,7 +29,7 @@ def quick_workers(cache: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Fork workers from a process that has imported what they need; the programs in `tests/compat` spawn them."""
     if "forkserver" in multiprocessing.get_all_start_methods():
         context = multiprocessing.get_context("forkserver")
-        context.set_forkserver_preload(["pytest", "isomer.serve.tasks", "isomer.serve.result_tasks"])
+        context.set_forkserver_preload(["pytest", "isomer.serve.tasks", "isomer.serve.job_queue"])
         workers = SimpleNamespace(get_context=lambda method: context)
         monkeypatch.setattr("isomer.serve.worker_process.multiprocessing", workers)
 
@@ -54,9 +55,10 @@ def start(tmp_path: Path) -> Iterator[Start]:
         *,
         folder: Path = tmp_path / "jobs",
         token: str | None = None,
+        session: Callable[..., Any] = open_session,
         **limits: int,
     ) -> TestClient:
-        queue = JobQueue(folder, Limits(**limits), VideoOptions(size=64), segment)
+        queue = JobQueue(folder, Limits(**limits), VideoOptions(size=64), segment, session)
         client = TestClient(create_app(queue, token=token), base_url="http://localhost")
         clients.append(client)
         return client.__enter__()

@@ -111,9 +111,9 @@ def serve_app(app: ASGIApp, connections: int = 128, port: int = 0) -> Iterator[t
 
 
 @contextmanager
-def serve_queue(queue: JobQueue, token: str | None = None, port: int = 0) -> Iterator[str]:
+def serve_queue(queue: JobQueue, token: str | None = None, port: int = 0, lists_jobs: bool = False) -> Iterator[str]:
     """Serve a queue on a real socket; yields the address."""
-    with serve_app(create_app(queue, token=token), port=port) as (host, port):
+    with serve_app(create_app(queue, token=token, lists_jobs=lists_jobs), port=port) as (host, port):
         yield f"http://{host}:{port}"
 
 
@@ -157,3 +157,9 @@ def decode_video(data: bytes, pixel_format: str = "rgb24") -> list[NDArray[np.ui
 def as_files(summary: Summary) -> dict[str, bytes]:
     (folder,) = summary.outputs
     return {file.name: file.read_bytes() for file in folder.iterdir()}
+
+
+def masks(client: TestClient, job: dict[str, Any], **params: object) -> NDArray[np.uint8]:
+    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=params)
+    assert response.status_code == 200, response.text
+    return np.stack([gray(data) for _, data in sorted(unzip(response.content).items())])

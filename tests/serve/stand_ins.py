@@ -2,62 +2,122 @@
 
 from __future__ import annotations
 
-import json
 import os
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer._legacy.jobs import store_job_maps
 from isomer.errors import InputError
-from isomer.media import open_output
-from isomer.objects.tracked_object import FrameTime
+from isomer.flow.backward import add_backward_flow
+from isomer.media import Frame
+from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
+from isomer.results import Results
+from isomer.serve import tasks
 from isomer.serve.options import Limits
-from isomer.serve.preview import create_preview_format, render_preview
 from isomer.serve.result_tasks import ResultRequest, write_result
-from isomer.serve.source import open_upload
 from isomer.serve.tasks import JobSummary
 from isomer.serve.worker_process import Report
+
+Values = NDArray[np.uint8]
+
+
+class _Segmenter:
+    """Segments each frame with a function."""
+
+    def __init__(self, predict: Callable[[Frame], Values], has_bystanders: bool = False) -> None:
+        self._predict, self._has_bystanders = predict, has_bystanders
+
+    def predict_stored_maps(self, frames: Iterable[Frame]) -> Iterator[tuple]:
+        for frame, flow in add_backward_flow(frames):
+            values = self._predict(frame)
+            is_main = np.arange(values.shape[1]) < values.shape[1] * (2 / 3 if self._has_bystanders else 1)
+            yield frame, values, values * is_main, flow
+
+
+class Eraser:
+    """A session in which any correction empties all frames. It spreads to three, then waits for `release`."""
+
+    def __init__(self, frames: object, results: Results, options: VideoOptions) -> None:
+        self.results, self._folder, self.pending = results, frames.path.parent, len(results)
+
+    def add(self, correction: Correction) -> None:
+        if correction.object_id == 99:
+            raise InputError("number=99: no such object")
+        self.results.begin(correction)
+        self._erase(correction.frame)
+        self.results.commit(is_complete=False)
+
+    def track(self) -> Iterator[int]:
+        if self.results.steps[-1].is_complete:
+            return
+        clicked = self.results.corrections[-1].frame
+        for count, position in enumerate(sorted(range(len(self.results)), key=lambda other: abs(other - clicked))):
+            while count == 3 and not (self._folder.parent / "released").exists():
+                time.sleep(0.02)
+                yield clicked
+            self._erase(position)
+            self.pending = len(self.results) - count - 1
+            yield position
+        self.results.commit()
+
+    def prepare(self, position: int) -> Iterator[None]:
+        for other in (position, position + 1):
+            (self._folder / f"prepared-{other}").touch()
+            yield
+
+    def undo(self) -> None:
+        self.results.undo()
+
+    def redo(self) -> None:
+        self.results.redo()
+
+    def close(self) -> None:
+        pass
+
+    def _erase(self, position: int) -> None:
+        self.results.write(position, 0 * self.results.maps[position], 0 * self.results.labels[position])
 
 
 def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
     for frames_done in range(4):
         report(frames_done, 3)
-    (folder / "preview.mp4").write_bytes(b"preview")
     return JobSummary(3, 96, 64, 25.0, None)
 
 
 def noisy(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
     """Store probability maps of noise, which hardly compress."""
     random = np.random.default_rng(0)
-    return _segment_with(folder, limits, lambda image: random.integers(0, 256, image.shape[:2], np.uint8))
+    segmenter = _Segmenter(lambda frame: random.integers(0, 256, frame.image.shape[:2], np.uint8))
+    return tasks.segment(folder, options, limits, report, segmenter)
 
 
 def segment_bright(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
     """Segment the bright pixels."""
-    return _segment_with(folder, limits, lambda image: np.where(image.max(2) > 150, 255, 0).astype(np.uint8))
+    return tasks.segment(folder, options, limits, report, _Segmenter(_find_bright))
 
 
-def _segment_with(
-    folder: Path, limits: Limits, predict: Callable[[NDArray[np.uint8]], NDArray[np.uint8]]
-) -> JobSummary:
-    source = open_upload(folder, limits, audio=True)
-    times = []
-    with (
-        store_job_maps(folder) as store_map,
-        open_output(create_preview_format(source), folder / "preview.mp4", source) as writer,
-    ):
-        for frame in source:
-            probability = predict(frame.image)
-            store_map(FrameTime(frame.index, frame.time), probability)
-            writer.write(render_preview(frame, source, probability, "map"))
-            times.append(frame.time)
-    (folder / "times.json").write_text(json.dumps({"times": times}))
-    return JobSummary(len(times), *source.size, float(source.fps), None)
+def with_bystanders(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Segment the bright pixels; those in the right third are bystanders."""
+    return tasks.segment(folder, options, limits, report, _Segmenter(_find_bright, has_bystanders=True))
+
+
+def held(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Segment the bright pixels of five frames, and of the others after `release`."""
+
+    def predict(frame: Frame) -> Values:
+        if frame.index == 5:
+            hold(folder)
+        return _find_bright(frame)
+
+    return tasks.segment(folder, options, limits, report, _Segmenter(predict))
+
+
+def _find_bright(frame: Frame) -> Values:
+    return np.where(frame.image.max(2) > 150, 255, 0).astype(np.uint8)
 
 
 def endless(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:

@@ -107,19 +107,18 @@ def test_the_clicked_frame_changes_before_the_preview_arrives(browser: Any, tmp_
         """)
         click_picture(browser, *ORANGE)
         until_pixel(browser, ORANGE, BLACK)
-        assert browser.find_element("id", "correction-state").text == "Updating…"
+        assert browser.find_element("id", "correction-state").text.startswith("Updating…")
         browser.execute_script("answer(new Response(null, { status: 204 }))")  # interrupted, so the page asks again
         until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
         go_to_frame(browser, 14)
         until_pixel(browser, ORANGE, BLACK)
 
 
-def test_a_shot_is_redrawn_with_progress(browser: Any, tmp_path: Path) -> None:
+def test_a_shot_is_redrawn(browser: Any, tmp_path: Path) -> None:
     state = "document.getElementById('correction-state').textContent"
     with Server(tmp_path / "jobs") as server:
         open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
         browser.find_element("id", "redraw").click()
-        until(browser, f"{state}.startsWith('Redrawing: ')")
         until(browser, f"{state} === '1 correction'")
         go_to_frame(browser, 15)
         choose_view(browser, "mask")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -12,7 +11,6 @@ from typing import Any
 import numpy as np
 import pytest
 import stand_ins
-from numpy.typing import NDArray
 from serving import (
     JobQueue,
     Start,
@@ -22,6 +20,7 @@ from serving import (
     decode_video,
     encode,
     gray,
+    masks,
     moving_square,
     submit,
     unzip,
@@ -32,11 +31,11 @@ from isomer.media.images.files import encode_image
 from isomer.options import VideoOptions
 from isomer.pipeline import segment_video
 from isomer.results.project import read_project
-from isomer.serve import job_queue as queues
+from isomer.serve import editor
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
 
-LENGTH, FRAME = 90, 45
+LENGTH, FRAME = 16, 13
 POINT = 72 / 96, 32 / 64  # center of the square in that frame
 CORRECTION = {"frame": FRAME, "remove": [POINT]}
 
@@ -58,9 +57,10 @@ def job(client: TestClient, video: Path) -> dict[str, Any]:
     return wait(client, submit(client, video))
 
 
-def masks(client: TestClient, job: dict[str, Any], **params: object) -> list[NDArray[np.uint8]]:
-    response = client.get(f"/v1/jobs/{job['id']}/results/masks", params=params)
-    return [gray(data) for _, data in sorted(unzip(response.content).items())]
+@pytest.fixture(scope="module")
+def address(client: TestClient, clip: Path) -> str:
+    """Address of a job that stays without corrections."""
+    return f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
 
 
 def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClient, job: dict[str, Any]) -> None:
@@ -99,7 +99,7 @@ def test_results_between_corrections_do_not_change_the_final_masks(
 ) -> None:
     """Data that is cached between corrections must not change the masks."""
     other_job = wait(client, submit(client, video))
-    corrections = [CORRECTION, {"frame": FRAME + 9, "add": [[0.1, 0.1]]}, {"frame": 20, "box": [0.2, 0.2, 0.5, 0.6]}]
+    corrections = [CORRECTION, {"frame": FRAME - 9, "add": [[0.1, 0.1]]}, {"frame": 2, "box": [0.2, 0.2, 0.5, 0.6]}]
     for item in corrections:
         client.post(f"/v1/jobs/{job['id']}/corrections", json=item)
         masks(client, job)
@@ -110,35 +110,14 @@ def test_results_between_corrections_do_not_change_the_final_masks(
 
 def test_a_single_preview_frame_matches_the_preview_video(client, job):
     address = f"/v1/jobs/{job['id']}"
-    for correction in CORRECTION, {"frame": 20, "box": [0.05, 0.7, 0.2, 0.25]}, {"frame": 31, "add": [[0.9, 0.1]]}:
+    for correction in CORRECTION, {"frame": 2, "box": [0.05, 0.7, 0.2, 0.25]}:
         client.post(f"{address}/corrections", json=correction)
         preview_images = {n: gray(client.get(f"{address}/preview/{n}").content) for n in (correction["frame"], 0)}
         preview = decode_video(client.get(f"{address}/preview").content)
         for n, image in preview_images.items():
             assert np.abs(image[64:] - preview[n][64:].astype(int)).mean() < 2
     for n in -1, LENGTH:
-        assert client.get(f"{address}/preview/{n}").json()["detail"].endswith("choose one of 0 to 89")
-
-
-def test_the_clicked_frame_does_not_wait_for_its_shot(client, job, tmp_path_factory):
-    address = f"/v1/jobs/{job['id']}"
-    before = gray(client.get(f"{address}/preview/{FRAME}").content)
-    client.post(f"{address}/corrections", json=CORRECTION)
-    assert before[64 + 32, 72, 0] > 127 > gray(client.get(f"{address}/preview/{FRAME}").content)[64 + 32, 72, 0]
-    [folder] = tmp_path_factory.getbasetemp().rglob(job["id"])
-    assert not list(folder.glob("corrected-*"))
-
-
-def test_undo_interrupts_a_redrawing(client, job):
-    address = f"/v1/jobs/{job['id']}"
-    client.post(f"{address}/corrections", json=CORRECTION | {"redraw": True})
-    with ThreadPoolExecutor() as pool:
-        preview = pool.submit(client.get, f"{address}/preview?interruptible=true")
-        while not (client.get(f"{address}/results").json() or preview.done()):
-            time.sleep(0.01)
-        client.delete(f"{address}/corrections/last")
-    assert preview.result().status_code == 204
-    assert masks(client, job)[FRAME][32, 72] == 255
+        assert client.get(f"{address}/preview/{n}").json()["detail"].endswith("choose one of 0 to 15")
 
 
 def test_an_added_object_is_listed_and_can_be_dropped(client: TestClient, job: dict[str, Any]) -> None:
@@ -216,12 +195,12 @@ def test_the_preview_has_the_requested_edges(client: TestClient, job: dict[str, 
         (b"{", 400, "not JSON"),
         (b"", 400, "not JSON"),
         (b"[" * 5000, 400, "not JSON"),
-        (b'{"frame": 1, "add": [[0.5, 0.5]]}' + b" " * 20_000, 413, "more than 16384 bytes"),
+        (b'{"frame": 1, "add": [[0.5, 0.5]]}' + b" " * 300_000, 413, "more than 262144 bytes"),
         ([], 422, "correction: "),
         ({"frame": 1}, 422, "correction: empty"),
         ({"add": [[0.5, 0.5]]}, 422, "frame: Field required"),
         ({"frame": -1, "add": [[0.5, 0.5]]}, 422, "frame: "),
-        ({"frame": 10, "add": [[0.5, 0.5]]}, 422, "frame: 10 is not in the video; choose one of 0 to 2"),
+        ({"frame": 10, "add": [[0.5, 0.5]]}, 422, "frame: 10 is not in the video; choose one of 0 to 9"),
         ({"frame": 10**30, "add": [[0.5, 0.5]]}, 422, "frame: "),
         ({"frame": True, "add": [[0.5, 0.5]]}, 422, "frame: "),
         ({"frame": 1, "add": [[1.5, 0.5]]}, 422, "add.0.0: "),
@@ -231,15 +210,17 @@ def test_the_preview_has_the_requested_edges(client: TestClient, job: dict[str, 
         ({"frame": 1, "box": [0.5, 0.5, 0.6, 0.1]}, 422, "its box must be within the frame"),
         ({"frame": 1, "box": [0.5, 0.5, 0.0, 0.1]}, 422, "its box must be within the frame"),
         ({"frame": 1, "add": [[0.5, 0.5]], "number": 256}, 422, "number: "),
-        ({"frame": 1, "add": [[0.5, 0.5]], "mask": {}}, 422, "mask: "),
+        ({"frame": 1, "add": [[0.5, 0.5]], "mask": {}}, 422, "mask.size: "),
+        ({"frame": 1, "mask": {"size": [4, 4], "counts": "3"}}, 422, "mask: its counts must add up"),
+        ({"frame": 1, "mask": {"size": [4, 4], "counts": "~"}}, 422, "mask: "),
+        ({"frame": 1, "mask": {"size": [9999, 4], "counts": "3"}}, 422, "mask.size.0: "),
+        ({"frame": 1, "brush": {"points": [], "radius": 0.1}}, 422, "brush.points: "),
+        ({"frame": 1, "add": [[0, 0]], "brush": {"points": [[0, 0]], "radius": 0.1}}, 422, "a brush comes alone"),
     ],
 )
 def test_an_invalid_correction_is_refused_in_one_line(
-    start: Start, clip: Path, body: Any, status: int, reason: str
+    client: TestClient, address: str, body: Any, status: int, reason: str
 ) -> None:
-    client = start(stand_ins.quick)
-    job = wait(client, submit(client, clip))
-    address = f"/v1/jobs/{job['id']}"
     content = {"content": body} if isinstance(body, bytes) else {"json": body}
     response = client.post(f"{address}/corrections", **content)
     assert response.status_code == status
@@ -248,7 +229,7 @@ def test_an_invalid_correction_is_refused_in_one_line(
     assert client.get(address).json()["corrections"] == []
 
 
-def test_jobs_that_are_not_done_take_no_correction(start: Start, clip: Path, tmp_path: Path) -> None:
+def test_frames_that_are_not_segmented_take_no_correction(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start(stand_ins.endless)
     job = submit(client, clip)
     wait(client, job, "running")
@@ -264,14 +245,14 @@ def test_jobs_that_are_not_done_take_no_correction(start: Start, clip: Path, tmp
 
 
 def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     job = wait(client, submit(client, clip))
     correction = {"frame": 2, "add": [[0.25, 0.5]], "number": 3}
     client.post(f"/v1/jobs/{job['id']}/corrections", json=correction)
     client.__exit__(None, None, None)
     (job_file,) = tmp_path.glob("jobs/*/job.json")
     (job_file.parent / f"{SCRATCH}x").mkdir()  # as a server that was killed leaves
-    restarted_client = start(stand_ins.quick)
+    restarted_client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     assert not list(tmp_path.glob(f"jobs/*/{SCRATCH}*"))
     assert restarted_client.get(f"/v1/jobs/{job['id']}").json()["corrections"] == [correction]
 
@@ -279,8 +260,8 @@ def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path)
 def test_concurrent_corrections_are_kept_up_to_the_limit(
     start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queues, "CORRECTIONS", 12)
-    client = start(stand_ins.quick)
+    monkeypatch.setattr(editor, "CORRECTIONS", 12)
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}/corrections"
     corrections = [{"frame": 1, "add": [[index / 100, 0.5]]} for index in range(16)]
@@ -298,7 +279,7 @@ def test_concurrent_corrections_are_kept_up_to_the_limit(
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full here")
 def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    client = start(stand_ins.quick)
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}"
     with monkeypatch.context() as patch:
@@ -327,7 +308,7 @@ def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
     ],
 )
 def test_a_listed_correction_can_be_sent_again(start: Start, clip: Path, correction: dict) -> None:
-    client = start(stand_ins.quick)
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
     client.post(f"{address}/corrections", json={"frame": 1} | correction)
     [listed_correction] = client.get(address).json()["corrections"]

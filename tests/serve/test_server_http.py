@@ -67,10 +67,11 @@ def test_the_api_is_described(start: Start) -> None:
     assert "429" in api["paths"]["/v1/jobs"]["post"]["responses"]
 
 
-def test_the_description_suffices_to_call_every_route(start: Start, clip: Path) -> None:
+def test_the_description_suffices_to_call_every_route(start: Start, clip: Path, tmp_path: Path) -> None:
     """Calls each route as a generated client does, and checks status and content of the answer."""
     jsonschema = pytest.importorskip("jsonschema")
-    client = start(stand_ins.segment_bright)
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    stand_ins.release(tmp_path / "jobs")
     api = client.get("/openapi.json").json()
     parameters = {"job_id": wait(client, submit(client, clip))["id"], "kind": "masks", "frame": 1}
     bodies = {
@@ -79,9 +80,9 @@ def test_the_description_suffices_to_call_every_route(start: Start, clip: Path) 
         "application/octet-stream": {"content": encode_image(np.zeros((8, 8, 3), np.uint8))},
     }
     routes = [(method, path) for path, operations in api["paths"].items() for method in operations]
-    # POST routes come first, and the deletion of the job last.
+    # POST routes come first, but redo follows undo; the deletion of the job is last.
     for method, path in sorted(
-        routes, key=lambda route: (route[0] != "post", route == ("delete", "/v1/jobs/{job_id}"))
+        routes, key=lambda route: (route == ("delete", "/v1/jobs/{job_id}"), "redo" in route[1], route[0] != "post")
     ):
         operation = api["paths"][path][method]
         (content_type,) = operation.get("requestBody", {}).get("content", {None: None})

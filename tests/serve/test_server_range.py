@@ -44,7 +44,6 @@ def test_a_time_range_of_a_video_is_segmented(start: Start, tmp_path: Path) -> N
         path = tmp_path / f"preview{index}.mp4"
         path.write_bytes(client.get(f"/v1/jobs/{job['id']}/preview{query}").content)
         check_tone(path)
-    assert client.get(f"/v1/jobs/{job['id']}/project").json()["detail"].startswith("project: needs a whole video")
 
 
 def test_uploaded_frames_get_the_requested_frame_rate(start: Start) -> None:
@@ -65,12 +64,10 @@ def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     assert jobs[0]["state"] == "done", jobs[0]["error"]
     assert jobs[1]["error"] == "crop=100,0,96,64: must be inside the frame, which has 192x128 pixels"
     masks = unzip(client.get(f"/v1/jobs/{jobs[0]['id']}/results/masks").content)
-    options = {"formats": ["masks"], "size": 64, "crop": "8,0,96,64", "keep": ["all"]}  # a job keeps bystanders
+    options = {"formats": ["masks"], "size": 64, "crop": "8,0,96,64"}
     expected = as_files(segment_video(clip, tmp_path / "masks", **options))
-    assert masks.keys() == expected.keys()
-    for name, data in expected.items():  # the server stores maps of 8 bits, which may move a pixel over the threshold
-        assert gray(data).any()
-        assert np.mean(gray(masks[name]) != gray(data)) < 0.001
+    assert masks == expected
+    assert all(gray(data).any() for data in masks.values())
 
 
 @pytest.mark.parametrize(

@@ -89,9 +89,7 @@ def test_probabilities_match_segment_video(
     assert response.headers["content-type"] == "application/zip"
     assert response.headers["content-disposition"] == 'attachment; filename="square_probabilities.zip"'
     assert unzip(response.content) == expected
-    direct_files = as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=64))
-    for name, png in expected.items():  # stored maps have 8 bits
-        assert np.abs(gray(png).astype(int) - gray(direct_files[name])).mean() < 0.5
+    assert as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=64)) == expected
 
 
 @pytest.mark.parametrize(("threshold", "rounded"), [(0.3, 0.3), (0.496, 0.5)])
@@ -114,8 +112,9 @@ def test_objects_are_tracked_in_the_stored_maps(
         for tracks_objects in (True, False)
     )
     project = tmp_path / "square.isomer.json"
-    find_objects(clip, VideoOptions(size=64, threshold=0.3), project)
-    assert tracked_files == as_files(segment_video(project, tmp_path / "apart", formats=["palette"], objects=True))
+    find_objects(clip, VideoOptions(size=64), project)
+    summary = segment_video(project, tmp_path / "apart", formats=["palette"], objects=True, threshold=0.3)
+    assert tracked_files == as_files(summary)
     for name, png in expected.items():
         np.testing.assert_array_equal(palette(untracked_files[name]), gray(png) / 255 >= 0.3)  # small regions included
 

@@ -51,7 +51,7 @@ def test_concurrent_results_stay_within_the_storage_limit(start: Start, tmp_path
 def test_a_full_disk_is_reported_for_uploads_results_and_jobs(
     start: Start, tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    client = start(stand_ins.quick)
+    client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, clip))
 
     async def write_to_full_disk(*_: object) -> str:

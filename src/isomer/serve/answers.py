@@ -17,7 +17,7 @@ from starlette.routing import Match
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from isomer.errors import InputError, reword_pydantic
-from isomer.serve.errors import INTERNAL_ERROR, QueueFullError, StorageFullError
+from isomer.serve.errors import INTERNAL_ERROR, ConflictError, QueueFullError, StorageFullError
 from isomer.serve.log import log_event
 from isomer.serve.metrics import Metrics
 
@@ -105,7 +105,7 @@ def _log_request(scope: Scope, code: int, seconds: float) -> None:
 
 def add_error_handlers(app: FastAPI) -> None:
     """Have an application answer errors with `Refusal`."""
-    for kind in (InputError, QueueFullError, RequestValidationError, Exception):
+    for kind in (InputError, ConflictError, QueueFullError, RequestValidationError, Exception):
         app.add_exception_handler(kind, _answer_error)
 
 
@@ -115,6 +115,8 @@ async def _answer_error(_: Request, error: Exception) -> JSONResponse:
         case QueueFullError():
             detail, headers = "the queue is full; try again in a while", {"Retry-After": str(_RETRY_SECONDS)}
             return JSONResponse({"detail": detail}, status.HTTP_429_TOO_MANY_REQUESTS, headers)
+        case ConflictError():
+            return JSONResponse({"detail": str(error)}, status.HTTP_409_CONFLICT)
         case StorageFullError():
             return JSONResponse({"detail": str(error)}, status.HTTP_507_INSUFFICIENT_STORAGE)
         case InputError():

@@ -17,6 +17,7 @@ from starlette.types import Receive, Scope, Send
 
 import isomer
 from isomer.serve.answers import AnswerMiddleware, Route, add_error_handlers, describe_errors
+from isomer.serve.correction_routes import create_correction_router
 from isomer.serve.guard import RateLimit, guard
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import create_job_router
@@ -96,6 +97,7 @@ def create_app(
         responses=describe_errors({"default": "refused"}),
     )
     guarded.include_router(create_job_router(queue, root_path, lists_jobs))
+    guarded.include_router(create_correction_router(queue))
     guarded.include_router(create_result_router(queue))
     guarded.include_router(_create_service_router(queue, lists_jobs))
     app.include_router(guarded)

@@ -9,14 +9,44 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_valida
 from pydantic_core import PydanticCustomError
 
 from isomer.errors import reword_pydantic
+from isomer.media.annotations.rle import decompress_counts
 from isomer.serve.options import Limits
 from isomer.serve.upload import receive_bytes
 
 _MAX_POINTS = 64
-_MAX_BYTES = 2**14
+_MAX_STROKE_POINTS = 1024
+_MAX_MASK_SIDE = 4096  # pixels
+_MAX_BYTES = 2**18
 
 _Fraction = Annotated[float, Field(ge=0, le=1)]
+_Side = Annotated[int, Field(ge=1, le=_MAX_MASK_SIDE)]
 _Points = Annotated[list[tuple[_Fraction, _Fraction]], Field(max_length=_MAX_POINTS)]
+
+
+class Brush(BaseModel):
+    """A stroke of a round brush."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+    points: list[tuple[_Fraction, _Fraction]] = Field(min_length=1, max_length=_MAX_STROKE_POINTS)
+    radius: float = Field(gt=0, le=0.5, description="as a fraction of the frame's height")
+    erase: bool = False
+
+
+class RunLengths(BaseModel):
+    """A mask as in COCO: its height and width, and compressed run lengths."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+    size: tuple[_Side, _Side]
+    counts: str
+
+    @model_validator(mode="after")
+    def _check_counts(self) -> RunLengths:
+        counts = decompress_counts(self.counts)
+        if min(counts, default=0) < 0 or sum(counts) != self.size[0] * self.size[1]:
+            raise PydanticCustomError("counts", "its counts must add up to its size")
+        return self
 
 
 class CorrectionRequest(BaseModel):
@@ -30,18 +60,22 @@ class CorrectionRequest(BaseModel):
     box: tuple[_Fraction, _Fraction, _Fraction, _Fraction] | None = Field(
         None, description="box around the whole object: x, y, width and height as fractions"
     )
+    mask: RunLengths | None = Field(None, description="whole mask of the object")
+    brush: Brush | None = Field(None, description="stroke to paint or erase; the job lists it as a `mask`")
     number: Annotated[int, Field(ge=1, le=255)] | None = Field(
         None, description="ID of the object (default: the nearest)"
     )
-    redraw: bool = Field(False, description="then let SAM 2 redraw the object in the whole shot: accurate, slow")
+    redraw: bool = Field(False, description="track the object through its shot again; needs no points")
     detail: bool = Field(True, description="let the detail network refine what SAM 2 redraws")
     holds: bool = Field(True, description="change the whole shot, not only the nearest frames")
     follows: bool = Field(True, description="follow an added object through the shot")
 
     @model_validator(mode="after")
     def _check_content(self) -> CorrectionRequest:
-        if not (self.add or self.remove or self.box or self.redraw):
+        if not (self.add or self.remove or self.box or self.mask or self.brush or self.redraw):
             raise PydanticCustomError("empty", "empty; give points to add or to remove, or a box")
+        if self.brush and (self.add or self.remove or self.box or self.mask):
+            raise PydanticCustomError("brush", "a brush comes alone; send the rest as another correction")
         if self.box is not None:
             x, y, width, height = self.box
             if not (width > 0 and height > 0 and x + width <= 1 and y + height <= 1):
@@ -50,7 +84,7 @@ class CorrectionRequest(BaseModel):
 
 
 async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]:
-    """Return the correction in a request, as `Correction.from_dict` takes it."""
+    """Return the correction in a request, as `Correction.from_dict` takes it unless it has a `brush`."""
     content = await receive_bytes(request, _MAX_BYTES, limits.upload_seconds)
     try:
         correction = CorrectionRequest.model_validate_json(content)
@@ -64,3 +98,12 @@ async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]
         raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, detail) from error
     always = {"detail": correction.detail} if correction.redraw else {}  # a stored redrawing without the key has none
     return correction.model_dump(mode="json", exclude_defaults=True) | always
+
+
+def describe_correction() -> dict[str, Any]:
+    """Return the JSON schema of a correction, without references, which would not hold inside the API's description."""
+    schema = CorrectionRequest.model_json_schema()
+    definitions = schema.pop("$defs")
+    for name, model in (("mask", RunLengths), ("brush", Brush)):
+        schema["properties"][name]["anyOf"][0] = definitions[model.__name__]
+    return schema

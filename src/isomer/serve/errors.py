@@ -22,6 +22,10 @@ class StorageFullError(InputError):
         super().__init__(reason)
 
 
+class ConflictError(RuntimeError):
+    """The state of a job does not allow a request."""
+
+
 class OutdatedError(RuntimeError):
     """A result was not finished, because the corrections of its job have changed."""
 

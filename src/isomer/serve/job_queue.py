@@ -15,7 +15,9 @@ from typing import Any
 
 from isomer.errors import InputError
 from isomer.options import VideoOptions
-from isomer.serve import tasks
+from isomer.pipeline.store import open_session
+from isomer.serve import edit_tasks, tasks
+from isomer.serve.editor import Editor
 from isomer.serve.errors import INTERNAL_ERROR, QueueFullError, StorageFullError, report_full_disk
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import BACKGROUNDS, Job, JobState
@@ -26,15 +28,12 @@ from isomer.serve.worker_process import WorkerError, WorkerProcess
 
 _ATTEMPTS = 2  # after which a job that crashes the server is lost
 
-CORRECTIONS = 200
-"""Maximum number of corrections of a job."""
-
 
 class JobQueue:
     """Receives uploads, has them segmented and their results written, and removes old jobs.
 
-    All methods run in the thread of the event loop. Three processes do the work: one segments, one writes results,
-    which therefore never wait for a long video, and one checks uploads.
+    All methods run in the thread of the event loop. Four processes do the work, so that nothing waits for something
+    much longer: one segments, one writes results, one corrects, and one checks uploads and draws single frames.
     """
 
     def __init__(
@@ -43,18 +42,20 @@ class JobQueue:
         limits: Limits,
         options: VideoOptions,
         segment: Callable[..., tasks.JobSummary] = tasks.segment,
+        open_session: edit_tasks.OpenSession = open_session,
     ) -> None:
         self.limits = limits
         self.options = options
         # OpenCV reads it when it is loaded, and then refuses larger images by their header.
         environment = {"OPENCV_IO_MAX_IMAGE_PIXELS": str(limits.pixels)}
-        self._workers = [WorkerProcess(environment) for _ in range(3)]
-        self._segmenting, writing, self._checking = self._workers
+        self._workers = [WorkerProcess(environment) for _ in range(4)]
+        self._segmenting, writing, editing, self._brief = self._workers
         self.store = JobStore(folder, limits)
         self._task = segment
         self._pending: asyncio.Queue[Job] = asyncio.Queue()
         self.metrics = self.store.metrics
-        self.results = OutputCache(writing, self.store, options)
+        self.editor = Editor(editing, self.store, options, open_session)
+        self.results = OutputCache(writing, self.store, self.editor, options)
         self._uploads = 0
         self._loops: list[asyncio.Task[None]] = []
 
@@ -70,7 +71,7 @@ class JobQueue:
         """
         for job in await asyncio.to_thread(self.store.recover):
             if job.state.is_final:
-                self.store.sweep(job)
+                await asyncio.to_thread(self._tidy, job)
                 continue
             self.store.clean(job)
             if job.state is JobState.running and job.attempts >= _ATTEMPTS:
@@ -81,10 +82,18 @@ class JobQueue:
                 self._put(job)
         self._loops = [asyncio.create_task(self._work()), asyncio.create_task(self._expire())]
 
+    def _tidy(self, job: Job) -> None:
+        """Remove the files of a finished job that can be written again, which would stay as long as it does."""
+        self.store.sweep(job)
+        self.store.remove_pictures(job)
+        self.store.remove_outputs(job)
+        self.store.measure(job)
+
     async def stop(self) -> None:
         """Stop at once. A running job goes back into the queue for the next server."""
         for loop in self._loops:
             loop.cancel()
+        await self.editor.stop()
         running = [job for job in self.store if job.state is JobState.running]
         for worker in self._workers:
             await asyncio.to_thread(worker.close)
@@ -120,7 +129,7 @@ class JobQueue:
             try:
                 folder.mkdir()
                 yield job, folder
-                await self._check(job, tasks.check, folder)
+                vars(job).update(await self._check(job, tasks.check, folder) or {})
                 await asyncio.to_thread(self.store.measure, job)
                 job.created = time.time()
                 self._put(job)
@@ -144,9 +153,9 @@ class JobQueue:
                 raise
             await asyncio.to_thread(self.store.measure, job)
 
-    async def _check(self, job: Job, task: Callable[..., None], path: Path) -> None:
+    async def _check(self, job: Job, task: Callable[..., Any], path: Path) -> Any:
         try:
-            await self._checking.run(job, task, path, self.limits, seconds=self.limits.upload_seconds)
+            return await self._brief.run(job, task, path, self.limits, seconds=self.limits.upload_seconds)
         except WorkerError as error:
             log_event(logging.ERROR, "upload", id=job.id, error=error.details)
             raise InputError("video: crashed the decoder; upload another file") from error
@@ -167,24 +176,17 @@ class JobQueue:
         self.results.cancel(job)
         for worker in self._workers:
             await asyncio.to_thread(worker.kill, job)
+        await self.editor.forget(job)
         await asyncio.to_thread(self.store.remove_files, job)
 
-    async def correct(self, job: Job, correction: dict[str, Any]) -> None:
-        """Add a correction to a finished job, as `isomer.objects.corrections.Correction.from_dict` takes it."""
-        job.check_frame(correction["frame"])
-        if len(job.corrections) >= CORRECTIONS:
-            raise InputError(f"correction: the job has {CORRECTIONS}, and takes no more; undo some")
-        await self._save_corrections(job, [*job.corrections, correction])
-        log_event(logging.INFO, "correction", id=job.id, frame=correction["frame"])
-        self.metrics.corrections.inc()
-
-    async def undo(self, job: Job) -> None:
-        """Undo the last correction of a job."""
-        await self._save_corrections(job, job.corrections[:-1])
-
-    async def _save_corrections(self, job: Job, corrections: list[dict[str, Any]]) -> None:
-        self.store.update(job, corrections=corrections)
-        await asyncio.to_thread(self.store.measure, job)
+    async def render(self, job: Job, task: Callable[..., Any], *arguments: object) -> Any:
+        """Return what a task of `isomer.serve.frame_tasks` returns for a finished job."""
+        folder, seconds = await self.results.find_folder(job), self.limits.upload_seconds
+        try:
+            return await self._brief.run(job, task, folder, self.limits, *arguments, seconds=seconds)
+        except WorkerError as error:
+            log_event(logging.ERROR, "frame", id=job.id, error=error.details)
+            raise InputError(f"frame: {error}") from error
 
     def _put(self, job: Job) -> None:
         """Add a job to the queue. If it is removed before its turn, it is skipped."""
@@ -216,7 +218,7 @@ class JobQueue:
                 replace(self.options, quality=job.quality),
                 self.limits,
                 seconds=self.limits.job_seconds,
-                report=lambda done, total: self.store.advance(job, done, total, rate(done)),
+                report=lambda done, total, progress=0.0: self.store.advance(job, done, total, progress, rate(done)),
             )
         except InputError as error:
             self.store.finish(job, JobState.failed, str(error))
@@ -226,8 +228,9 @@ class JobQueue:
         else:
             job.frames_done = job.frames_total = segmented.frames
             job.width, job.height, job.fps = segmented.width, segmented.height, segmented.fps
-            job.warning = segmented.warning
-            await asyncio.to_thread(self.store.measure, job)
+            job.warning, job.progress = segmented.warning, 1.0
+            vars(job).update(segmented.restored)
+            await asyncio.to_thread(self._tidy, job)
             self.store.finish(job, JobState.done)
 
     async def _expire(self) -> None:

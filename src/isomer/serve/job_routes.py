@@ -1,4 +1,4 @@
-"""Routes of jobs: submit a video, follow its job, remove it, correct it."""
+"""Routes of jobs: submit a video, follow its job, remove it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,6 @@ from isomer.errors import InputError
 from isomer.option_group import get_options
 from isomer.options import QUALITY_PRESETS, VideoOptions
 from isomer.serve.answers import Route, describe_body, describe_errors
-from isomer.serve.corrections import CorrectionRequest, receive_correction
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.jobs import RANGE, UPLOADED, Job, JobState
 from isomer.serve.upload import get_upload_size, receive_bytes, receive_file, receive_form
@@ -36,6 +35,7 @@ _UPLOAD = {
     "properties": {
         "video": {**_FILE, "description": "MP4, MOV, WebM, MKV, AVI, MPEG, GIF or another video"},
         "frames": {"type": "array", "items": _FILE, "description": "two or more PNGs or JPEGs"},
+        "project": {"type": "array", "items": _FILE, "description": "project of the video: its zip, or its two files"},
     },
 }
 
@@ -78,7 +78,7 @@ def find_finished_job(queue: JobQueue, job_id: str) -> Job:
 
 
 def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIRouter:
-    """Create the routes below `/v1/jobs`, except those of results."""
+    """Create the routes below `/v1/jobs`, except those of results and corrections."""
     router = APIRouter(prefix="/v1/jobs", route_class=Route)
     default_quality = QualityName(queue.options.quality)
 
@@ -168,28 +168,6 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         await queue.remove(find_job(queue, job_id).id)
 
     @router.post(
-        "/{job_id}/corrections",
-        status_code=status.HTTP_201_CREATED,
-        openapi_extra=describe_body("application/json", CorrectionRequest.model_json_schema()),
-        responses=describe_errors(
-            {
-                400: "not JSON, or cut short",
-                409: "the job is not done",
-                413: "the correction is too large",
-                422: "not a correction, of a frame that the video does not have, or one too many",
-                507: "the storage is full",
-            }
-        ),
-    )
-    async def correct(job_id: str, request: Request) -> Job:
-        """Correct the object in one frame. Objects, preview and results then follow the correction."""
-        find_finished_job(queue, job_id)
-        correction = await receive_correction(request, queue.limits)
-        job = find_finished_job(queue, job_id)  # it may have been removed meanwhile
-        await queue.correct(job, correction)
-        return job
-
-    @router.post(
         "/{job_id}/backgrounds",
         status_code=status.HTTP_201_CREATED,
         openapi_extra=describe_body("application/octet-stream", _FILE),
@@ -214,18 +192,6 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         """Get an uploaded background."""
         path = queue.results.find_background(find_finished_job(queue, job_id), name)
         return FileResponse(path, media_type="application/octet-stream")
-
-    @router.delete(
-        "/{job_id}/corrections/last",
-        responses=describe_errors({409: "the job is not done, or has no correction"}),
-    )
-    async def undo(job_id: str) -> Job:
-        """Undo the last correction."""
-        job = find_finished_job(queue, job_id)
-        if not job.corrections:
-            raise HTTPException(status.HTTP_409_CONFLICT, "the job has no correction to undo")
-        await queue.undo(job)
-        return job
 
     return router
 

@@ -15,12 +15,10 @@ from pathlib import Path
 from isomer.errors import InputError
 from isomer.files import atomic_path, lock_folder
 from isomer.serve.errors import StorageFullError, report_full_disk
-from isomer.serve.jobs import ID, RANGE, SCRATCH, Job, JobState, read_job
+from isomer.serve.jobs import ID, OUTPUTS, PROJECT_FILES, RANGE, RECORD, SCRATCH, Job, JobState, picture_path, read_job
 from isomer.serve.log import log_event
 from isomer.serve.metrics import Metrics
 from isomer.serve.options import Limits
-
-_RECORD = "job.json"
 
 
 class JobStore:
@@ -58,11 +56,11 @@ class JobStore:
         for folder in self.folder.iterdir():
             if not (folder.is_dir() and ID.fullmatch(folder.name)):
                 continue
-            if not os.path.lexists(folder / _RECORD):
+            if not os.path.lexists(folder / RECORD):
                 shutil.rmtree(folder, ignore_errors=True)
                 continue
             try:
-                jobs.append(read_job(folder / _RECORD))
+                jobs.append(read_job(folder / RECORD))
             except InputError as error:
                 log_event(logging.ERROR, "job", id=folder.name, error=error)
         jobs.sort(key=lambda job: job.created)
@@ -97,7 +95,7 @@ class JobStore:
 
     def save(self, job: Job) -> None:
         """Replace the record of a job, and log its state."""
-        with atomic_path(self.path(job) / _RECORD) as temporary:
+        with atomic_path(self.path(job) / RECORD) as temporary:
             temporary.write_text(job.to_json(), encoding="utf-8")
         failure = {} if job.error is None else {"error": job.error}
         log_event(logging.INFO, "job", id=job.id, state=job.state.value, bytes=job.bytes, **failure)
@@ -118,14 +116,15 @@ class JobStore:
     def begin(self, job: Job) -> None:
         """Mark a job as running."""
         job.state, job.attempts, job.started = JobState.running, job.attempts + 1, time.time()
-        job.frames_done = 0
+        job.frames_done, job.progress = 0, 0.0
         self.save(job)
         self.metrics.waiting.observe(job.started - job.created)
 
-    def advance(self, job: Job, done: int, total: int | None, rate: float | None) -> None:
+    def advance(self, job: Job, done: int, total: int | None, progress: float, rate: float | None) -> None:
         """Set the progress of a job. It is not saved."""
         self.metrics.frames.inc(done - job.frames_done)
         job.frames_done, job.frames_total, job.frames_per_second = done, total, rate
+        job.progress = max(job.progress, round(progress, 3))
 
     def finish(self, job: Job, state: JobState, error: str | None = None) -> None:
         """Set the final state of a job, save and count it. Removed jobs are skipped."""
@@ -177,10 +176,22 @@ class JobStore:
         for folder in self.path(job).glob(f"{SCRATCH}*"):
             shutil.rmtree(folder, ignore_errors=True)
 
+    def remove_outputs(self, job: Job, keep: int = 0) -> None:
+        """Remove written results, except those of the last few lists of corrections; they can be written again."""
+        folders = sorted(self.path(job).glob(f"{OUTPUTS}/*"), key=lambda folder: -folder.stat().st_mtime_ns)
+        for folder in folders[keep:]:
+            shutil.rmtree(folder, ignore_errors=True)
+
+    def remove_pictures(self, job: Job) -> None:
+        """Remove the pictures of a job that no longer runs."""
+        for path in picture_path(self.path(job), 0).parent.glob("*.jpg"):
+            with suppress(OSError):  # on Windows, one that a client is reading
+                path.unlink()
+
     def clean(self, job: Job) -> None:
         """Remove all files of a job except its upload, after an incomplete segmentation."""
         for entry in self.path(job).iterdir():
-            if entry.name in (_RECORD, RANGE, "video", "frames"):
+            if entry.name in (RECORD, RANGE, PROJECT_FILES, "video", "frames"):
                 continue
             if entry.is_dir():
                 shutil.rmtree(entry)

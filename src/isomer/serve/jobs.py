@@ -15,12 +15,17 @@ from typing import Any
 from isomer.errors import InputError, reason
 from isomer.formats import SERVER_JOB, made_later
 from isomer.options import VideoOptions
+from isomer.serve.errors import ConflictError
 
 SCRATCH = ".scratch-"
 """Prefix of the folders in which results are written until they are complete."""
 
-RANGE, BACKGROUNDS = "range.json", "backgrounds"
+RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, OUTPUTS = "job.json", "range.json", "project", "backgrounds", "outputs"
+PREVIEW_VIDEO, CHECKSUMS, TIMES = "preview/video.mp4", "preview/checksums.json", "preview/times.json"
 """Files in the folder of a job; see `isomer.serve.tasks`."""
+
+CORRECTIONS = 200
+"""Maximum number of corrections of a job."""
 
 UPLOADED = "upload"
 """Prefix of the IDs of uploaded backgrounds."""
@@ -28,8 +33,13 @@ UPLOADED = "upload"
 ID = re.compile(r"[A-Za-z0-9_-]{22}")
 """Pattern of the IDs of jobs."""
 
-_HOLD = "corrections_hold"  # key of records with corrections that hold through their shots by default
+_HOLD = "corrections_hold"  # key of records of format 1 with corrections that hold through their shots by default
 _FOLLOW = "corrections_follow"  # and that follow the objects they add
+
+
+def picture_path(folder: Path, position: int) -> Path:
+    """Return the file with a picture of the preview while a job runs."""
+    return folder / "preview" / f"{position:05d}.jpg"
 
 
 class JobState(str, Enum):
@@ -72,6 +82,8 @@ class Job:
         warning: Problem with the video that did not stop its segmentation.
         bytes: Size of all files of the job.
         corrections: Corrections by clients, in order; see `isomer.serve.corrections`.
+        undone: Corrections that can be redone, the next one first.
+        progress: Done fraction of the segmentation, which may read the video several times; it only rises.
         settings: Any JSON object that a client has stored.
     """
 
@@ -95,6 +107,8 @@ class Job:
     warning: str | None = None
     bytes: int = 0
     corrections: list[dict[str, Any]] = field(default_factory=list)
+    undone: list[dict[str, Any]] = field(default_factory=list)
+    progress: float = 0.0
     settings: dict[str, Any] = field(default_factory=dict)
 
     def to_dict(self) -> dict[str, Any]:
@@ -103,12 +117,13 @@ class Job:
 
     def to_json(self) -> str:
         """Return the text of the job's record."""
-        return json.dumps(SERVER_JOB.stamp | {_HOLD: True, _FOLLOW: True} | self.to_dict())
+        return json.dumps(SERVER_JOB.stamp | self.to_dict())
 
     @classmethod
     def from_dict(cls, content: Mapping[str, Any]) -> Job:
         """Create a job from the result of `to_dict`, perhaps that of an earlier version with fewer keys."""
-        values = {"quality": cls.quality, "settings": {}, **content}
+        values = {"quality": cls.quality, "undone": [], "settings": {}, **content}
+        values.setdefault("progress", float(values["state"] == JobState.done))
         values |= {"state": JobState(values["state"]), "corrections": _read_corrections(content)}
         return cls(**{key.name: values[key.name] for key in fields(cls)})
 
@@ -118,7 +133,11 @@ class Job:
         return self.name.rpartition(".")[0] or self.name
 
     def check_frame(self, index: int) -> None:
-        """Raise InputError if the video has no frame of this index."""
+        """Raise an error if the video has no frame of this index, or if it is not segmented yet."""
+        if self.state is not JobState.done:
+            if self.state is JobState.running and 0 <= index < self.frames_done:
+                return
+            raise ConflictError(f"the job is {self.state.value}, not done")
         frames = self.frames_total or 0
         if not 0 <= index < frames:
             raise InputError(f"frame: {index} is not in the video; choose one of 0 to {frames - 1}")
@@ -127,6 +146,8 @@ class Job:
 def _read_corrections(content: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the corrections of a record; those of earlier versions get the keys that keep their effect."""
     corrections: list[dict[str, Any]] = content.get("corrections", [])
+    if content.get(SERVER_JOB.key, 1) != 1:
+        return corrections
     if not content.get(_HOLD):
         return [{"holds": False} | correction for correction in corrections]
     earlier = {} if content.get(_FOLLOW) else {"follows": False}

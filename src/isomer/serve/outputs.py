@@ -6,9 +6,11 @@ import asyncio
 import hashlib
 import json
 import logging
+import os
 from collections.abc import AsyncIterator, Callable, Coroutine, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -16,14 +18,16 @@ from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS
 from isomer.options import VideoOptions
 from isomer.serve import result_tasks, tasks
-from isomer.serve.errors import QueueFullError
+from isomer.serve.editor import Editor
+from isomer.serve.errors import OutdatedError, QueueFullError
 from isomer.serve.job_store import JobStore
-from isomer.serve.jobs import BACKGROUNDS, UPLOADED, Job
+from isomer.serve.jobs import BACKGROUNDS, OUTPUTS, PREVIEW_VIDEO, TIMES, UPLOADED, Job, JobState
 from isomer.serve.log import log_event
-from isomer.serve.result_tasks import FRAME, OBJECTS, PREVIEW, PROJECT, ResultRequest
+from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, TIMELINE, ResultRequest
 from isomer.serve.worker_process import WorkerError, WorkerProcess
 
 _HEADER_BYTES = 2**20  # maximum size of the headers and indices of a result in bytes
+_KEPT_STATES = 3  # number of lists of corrections whose results stay, so that undo and redo are quick
 
 
 @dataclass(eq=False)
@@ -32,6 +36,7 @@ class OutputCache:
 
     worker: WorkerProcess
     store: JobStore
+    editor: Editor
     options: VideoOptions  # of results, where clients do not choose
 
     def __post_init__(self) -> None:
@@ -54,11 +59,11 @@ class OutputCache:
                 self._writing[path].cancel()
 
     def _find_unfinished(self, job: Job) -> list[Path]:
-        return [path for path in self._writing if self.store.path(job) in path.parents]
+        return [path for path in self._writing if self.store.path(job) / OUTPUTS in path.parents]
 
     async def times(self, job: Job) -> Path:
         """Return the file with the frame times of a job."""
-        return await self._find_folder(job) / "times.json"
+        return await self.find_folder(job) / TIMES
 
     def find_background(self, job: Job, name: str) -> Path:
         """Return the file of an uploaded background."""
@@ -67,30 +72,42 @@ class OutputCache:
             raise InputError(f"background={UPLOADED}:{name}: no such file; upload it again")
         return path
 
-    async def get(
-        self, job: Job, kind: str, values: Mapping[str, Any], *, frame: int | None = None, interruptible: bool = False
-    ) -> Path:
-        """Return the file of a result, see `ResultRequest`; if `interruptible`, other corrections stop writing it."""
-        folder = await self._find_folder(job)
+    async def get(self, job: Job, kind: str, values: Mapping[str, Any], *, interruptible: bool = False) -> Path:
+        """Return the file of a result with all corrections; if `interruptible`, other ones raise OutdatedError."""
+        folder = await self.find_folder(job)
+        options = self._choose_options(job, kind, values)
+        while True:
+            await self.editor.wait(job, interruptible=interruptible)
+            corrections = job.corrections
+            if kind == PREVIEW and not (corrections or options.needs_tracking) and options.edges == VideoOptions.edges:
+                return folder / PREVIEW_VIDEO
+            path = folder / OUTPUTS / _digest(corrections) / _digest(vars(options)) / f"{kind}{result_suffix(kind)}"
+            if path.exists() and path not in self._writing:
+                return path
+            if len(self._writing) > self.store.limits.queue:
+                raise QueueFullError
+            request = ResultRequest(kind, options, len(corrections), job.name)
+            try:
+                await self.write_once(path, partial(self._write, job, corrections, request, path, interruptible))
+            except OutdatedError:
+                if interruptible and job.corrections is not corrections:
+                    raise
+            else:
+                return path
+
+    def _choose_options(self, job: Job, kind: str, values: Mapping[str, Any]) -> VideoOptions:
+        """Return the options of a result. Those that do not change it have their defaults, so it is written once."""
         source, _, name = str(values.get("background", "")).partition(":")
         background = {"background": self.find_background(job, name)} if source == UPLOADED else {}
         options = replace(self.options, **{"objects": False, **values, **background})
-        if kind == PREVIEW:
-            if options.edges != "map":
-                options = replace(options, edges=VideoOptions.edges)  # the preview has no matte
-            if not (options.keep or options.drop or job.corrections) and options.edges == VideoOptions.edges:
-                return folder / "preview.mp4"
-        elif kind in OUTPUT_FORMATS:
+        if kind in OUTPUT_FORMATS:
             options = replace(options, formats=(kind,))
             if not OUTPUT_FORMATS[kind].shows_background:
                 options = replace(options, background=VideoOptions.background)
-        request = ResultRequest(kind, options, tuple(job.corrections), job.name, frame)
-        path = folder / "results" / _digest(request) / f"{kind}{result_suffix(kind)}"
-        if not path.exists():
-            if len(self._writing) > self.store.limits.queue:
-                raise QueueFullError
-            await self.write_once(path, lambda: self._write(job, request, path, interruptible))
-        return path
+        elif kind != PROJECT:
+            edges = "map" if options.edges == "map" else VideoOptions.edges  # the preview has no matte
+            options = replace(options, threshold=VideoOptions.threshold, edges=edges)
+        return options
 
     async def write_once(self, path: Path, write: Callable[[], Coroutine[Any, Any, None]]) -> None:
         """Write a file, or wait for it if another request has begun to write it."""
@@ -109,15 +126,23 @@ class OutputCache:
             log_event(logging.ERROR, "result", path=path, error=error.details)
             raise InputError(f"{path.name}: {error}") from error
 
-    async def _find_folder(self, job: Job) -> Path:
-        """Return the folder of a job; the files of one from version 0.2 are converted first."""
+    async def find_folder(self, job: Job) -> Path:
+        """Return the folder of a job; a finished one of format 1 is converted first."""
         folder = self.store.path(job)
-        maps = folder / "maps.zip"
-        if not maps.exists() and (folder / "probabilities").is_dir():
-            await self.write_once(maps, lambda: self._upgrade(job))
+        if job.state is JobState.done and not (folder / TIMES).exists():
+            await self.write_once(folder / "job", lambda: self._upgrade(job))
         return folder
 
-    async def _write(self, job: Job, request: ResultRequest, path: Path, interruptible: bool) -> None:
+    async def _write(
+        self, job: Job, corrections: list[dict[str, Any]], request: ResultRequest, path: Path, interruptible: bool
+    ) -> None:
+        def is_outdated() -> bool:
+            """Return whether the result is not needed, or the masks that it is made of have been replaced."""
+            if interruptible:
+                return job.corrections is not corrections
+            steps = [*job.corrections, *job.undone][: len(corrections)]
+            return [*map(id, steps)] != [*map(id, corrections)]
+
         async with self._reserve_storage(job, request.kind) as max_bytes:
             arguments = self.store.path(job), request, path, self.store.limits, max_bytes
             try:
@@ -127,19 +152,25 @@ class OutputCache:
                     *arguments,
                     seconds=self.store.limits.job_seconds,
                     report=lambda done, total: self._progress.update({path: (done, total)}),
-                    is_outdated=lambda: interruptible and _is_outdated(request, job),
+                    is_outdated=is_outdated,
                 )
             except asyncio.CancelledError:
                 await asyncio.to_thread(self.worker.kill, job)
                 raise
             finally:
                 self._progress.pop(path, None)
+            if is_outdated():
+                path.unlink(missing_ok=True)
+                raise OutdatedError
+            os.utime(path.parents[1])
+            await asyncio.to_thread(self.store.remove_outputs, job, _KEPT_STATES)
         self.store.metrics.results.labels(request.kind).inc()
 
     async def _upgrade(self, job: Job) -> None:
         async with self._reserve_storage(job, PREVIEW):
-            arguments = self.store.path(job), self.store.limits
+            arguments = self.store.path(job), job.corrections, self.options.threshold, self.store.limits
             await self.worker.run(job, tasks.upgrade, *arguments, seconds=self.store.limits.job_seconds)
+            await asyncio.to_thread(self.store.remove_pictures, job)
 
     @asynccontextmanager
     async def _reserve_storage(self, job: Job, kind: str) -> AsyncIterator[int]:
@@ -157,20 +188,12 @@ class OutputCache:
                     await asyncio.to_thread(self.store.measure, job)
 
 
-def _is_outdated(request: ResultRequest, job: Job) -> bool:
-    """Whether a job has other corrections now; later ones build on a redrawing, so that goes on unless it is undone."""
-    begun = list(request.corrections)
-    return begun != (job.corrections[: len(begun)] if begun and begun[-1].get("redraw") else job.corrections)
-
-
-def _digest(request: ResultRequest) -> str:
-    """Return a name for the folder of a result, which differs for other options, corrections or frames."""
-    text = json.dumps([vars(request.options), request.corrections], sort_keys=True, default=str)
-    text += str(request.frame or "")
-    return hashlib.sha256(text.encode()).hexdigest()[:16]
+def _digest(content: object) -> str:
+    """Return a name for a folder that differs for other content."""
+    return hashlib.sha256(json.dumps(content, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
 def result_suffix(kind: str) -> str:
     """Return the suffix of a result's file, that of a zip for a folder."""
-    suffix = {PREVIEW: ".mp4", FRAME: ".jpg", OBJECTS: ".json", PROJECT: ".zip"}.get(kind)
+    suffix = {PREVIEW: ".mp4", TIMELINE: ".json", OBJECTS: ".json", PROJECT: ".zip"}.get(kind)
     return suffix or Path(OUTPUT_FORMATS[kind].suffix).suffix or ".zip"

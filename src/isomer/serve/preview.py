@@ -6,10 +6,14 @@ updated preview takes as long as the maps that have changed.
 
 from __future__ import annotations
 
+import json
 import math
+import zlib
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from fractions import Fraction
+from functools import lru_cache
 from itertools import groupby, starmap
 from pathlib import Path
 from typing import TypeVar
@@ -23,22 +27,27 @@ from av.video.reformatter import VideoReformatter
 from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
-from isomer._legacy.corrections.shot_frames import ShotReader
-from isomer.files import FileTransaction
+from isomer.files import FileTransaction, atomic_path
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
 from isomer.media.frame import Source, display_size, get_audio
+from isomer.media.images.files import encode_image
 from isomer.media.reading.audio import AudioSource
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.video import open_h264
+from isomer.objects.tracked_object import MapSequence
+from isomer.options import VideoOptions
 from isomer.prefetch import Stages
 from isomer.segment.edges.refinement import EdgeRefiner
+from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
+from isomer.serve.worker_process import Report
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
 _Number = TypeVar("_Number", np.uint8, np.float32)
 
 _MAX_PIXELS = 960 * 540  # maximum number of pixels of a frame in the preview
 _KEY_FRAME_INTERVAL = 12  # maximum distance of key frames in the video, for quick seeking
+_MAX_PICTURES = 2000  # number of the newest frames that a running job keeps as JPEG, about 100 kB each
 
 
 @dataclass
@@ -52,12 +61,69 @@ class _PreviewSource:
     audio: AudioSource | None
 
 
-def create_preview_format(source: Source, has_audio: bool = True) -> OutputFormat:
+@contextmanager
+def create_preview(folder: Path, source: Source) -> Iterator[Callable[[Frame, NDArray[np.uint8]], None]]:
+    """Yield a function that adds a frame with its map to the preview of a job; until the end it is a picture too."""
+    times: list[float] = []
+    checksums: list[int] = []
+
+    def add(frame: Frame, values: NDArray[np.uint8]) -> None:
+        segmented = render_preview(frame, source, values, VideoOptions.edges)
+        writer.write(segmented)
+        picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
+        picture_path(folder, len(times) - _MAX_PICTURES).unlink(missing_ok=True)
+        times.append(frame.time)
+        checksums.append(_checksum(values))
+
+    (folder / PREVIEW_VIDEO).parent.mkdir(exist_ok=True)
+    with open_output(_create_format(source), folder / PREVIEW_VIDEO, source) as writer:
+        yield add
+    (folder / CHECKSUMS).write_text(json.dumps(checksums), encoding="utf-8")
+    with atomic_path(folder / TIMES) as path:  # last: with it the preview is complete
+        path.write_text(json.dumps({"times": times}), encoding="utf-8")
+
+
+def write_preview(path: Path, folder: Path, source: Source, maps: MapSequence, edges: str, report: Report) -> None:
+    """Write the preview of a job with other probability maps, times 255, or other edges."""
+    changed = _find_changed(folder, maps) if edges == VideoOptions.edges else range(len(maps))
+    open_preview(folder).write_changed(path, source, changed, maps.__getitem__, edges, report)
+
+
+def update_preview(folder: Path, source: Source, maps: MapSequence) -> None:
+    """Give the stored preview of a job its final maps, which may differ from those that it was created with."""
+    if changed := _find_changed(folder, maps):
+        preview = Preview(folder / PREVIEW_VIDEO)
+        with atomic_path(folder / PREVIEW_VIDEO) as path:
+            preview.write_changed(path, source, changed, maps.__getitem__, VideoOptions.edges, lambda *_: None)
+        (folder / CHECKSUMS).write_text(json.dumps([_checksum(values) for values in maps]), encoding="utf-8")
+
+
+def _find_changed(folder: Path, maps: MapSequence) -> set[int]:
+    checksums = json.loads((folder / CHECKSUMS).read_bytes())
+    return {position for position, values in enumerate(maps) if _checksum(values) != checksums[position]}
+
+
+def _checksum(values: NDArray[np.uint8]) -> int:
+    return zlib.crc32(values.tobytes())
+
+
+@lru_cache(maxsize=1)  # mostly the next request is of the same job
+def open_preview(folder: Path) -> Preview:
+    """Return the preview of a finished job."""
+    return Preview(folder / PREVIEW_VIDEO)
+
+
+def encode_picture(frame: SegmentedFrame, source: Source) -> bytes:
+    """Return a picture of the preview as JPEG."""
+    return encode_image(_stack_with_map(frame, source), ".jpg")
+
+
+def _create_format(source: Source, has_audio: bool = True) -> OutputFormat:
     """Return the output format of the preview, an H.264 video.
 
     Frames larger than 960 x 540 in area are downscaled. Both sides are even, and pixels are square.
     """
-    width, height = _preview_size(source)
+    width, height = preview_size(source)
 
     def open_writer(path: Path, source: Source, transaction: FileTransaction) -> FrameWriter:
         audio = get_audio(source) if has_audio else None
@@ -65,21 +131,21 @@ def create_preview_format(source: Source, has_audio: bool = True) -> OutputForma
         return open_h264(path, preview, transaction, crf="22", g=str(_KEY_FRAME_INTERVAL), bf="0")
 
     return OutputFormat(
-        lambda frame, _: stack_with_map(frame, source),
+        lambda frame, _: _stack_with_map(frame, source),
         open_writer,
         "_preview.mp4",
         "H.264 video, each frame above its map",
     )
 
 
-def stack_with_map(frame: SegmentedFrame, source: Source) -> NDArray[np.uint8]:
+def _stack_with_map(frame: SegmentedFrame, source: Source) -> NDArray[np.uint8]:
     """Return a picture of the preview."""
-    size = _preview_size(source)
+    size = preview_size(source)
     values = probability_to_uint8(_resize(frame.probability, size))
     return np.vstack((_resize(frame.image, size), cv2.cvtColor(values, cv2.COLOR_GRAY2RGB)))
 
 
-def _preview_size(source: Source) -> tuple[int, int]:
+def preview_size(source: Source) -> tuple[int, int]:
     """Return the (width, height) of a frame in the preview."""
     width, height = display_size(source)
     scale = min(1.0, math.sqrt(_MAX_PIXELS / (width * height)))
@@ -88,7 +154,7 @@ def _preview_size(source: Source) -> tuple[int, int]:
 
 def render_preview(frame: Frame, source: Source, values: NDArray[np.uint8], edges: str) -> SegmentedFrame:
     """Return a segmented frame of the preview's size, with refined edges unless they are `map`, never a matte."""
-    image = _resize(frame.image, _preview_size(source))
+    image = _resize(frame.image, preview_size(source))
     probability = resize_map(probability_from_uint8(values), *image.shape[:2])
     if edges != "map":
         probability = EdgeRefiner(image, probability).refined()
@@ -104,7 +170,9 @@ class Preview:
             packets = list(_read_packets(container))
         self._timestamps = [packet.pts or 0 for packet in packets]
         self._key_frames = [position for position, packet in enumerate(packets) if packet.is_keyframe]
-        self.shots = ShotReader(self.frames)
+
+    def __len__(self) -> int:
+        return len(self._timestamps)
 
     def frames(self, positions: Collection[int]) -> Iterator[Frame]:
         """Yield the frames at some positions, in order."""
@@ -127,7 +195,7 @@ class Preview:
                 return render_preview(frame, source, get_map(frame.index), edges)
             return SegmentedFrame.from_frame(frame, probability_from_uint8(values))
 
-        output = create_preview_format(source, has_audio=False)
+        output = _create_format(source, has_audio=False)
         new_packets: dict[int, Packet[VideoStream]] = {}
         for positions in self._find_runs(changed):
             run = path.with_name(f"{path.stem}-{positions[0]}{path.suffix}")

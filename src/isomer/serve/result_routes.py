@@ -2,25 +2,27 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
+from collections.abc import Callable
+from dataclasses import replace
 from enum import Enum
-from typing import Any
+from typing import Annotated, Any
 
-from fastapi import APIRouter, Depends, status
+from fastapi import APIRouter, Depends, Query, status
 from fastapi.responses import FileResponse, Response
 from pydantic import BaseModel
 
 from isomer.media import OUTPUT_FORMATS
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments
+from isomer.serve import frame_tasks
 from isomer.serve.answers import Route, describe_errors
-from isomer.serve.errors import OutdatedError
+from isomer.serve.errors import ConflictError, OutdatedError
 from isomer.serve.job_queue import JobQueue
-from isomer.serve.job_routes import find_finished_job
-from isomer.serve.jobs import Job
+from isomer.serve.job_routes import find_finished_job, find_job
+from isomer.serve.jobs import Job, JobState, picture_path
 from isomer.serve.outputs import result_suffix
 from isomer.serve.query import read_options
-from isomer.serve.result_tasks import FRAME, OBJECTS, PREVIEW, PROJECT
+from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, TIMELINE
 
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
 
@@ -42,6 +44,7 @@ class ListedObject(BaseModel):
     area: float
     clearest: int
     box: tuple[float, float, float, float]
+    is_shown: bool  # whether results have it without `keep` and `drop`
     thumbnail: str
 
 
@@ -49,6 +52,27 @@ class ObjectList(BaseModel):
     """The objects of a job."""
 
     objects: list[ListedObject]
+
+
+class Timeline(BaseModel):
+    """The frames that begin a shot, a score from 0 to 1 for each frame, and the frames to check, the worst first."""
+
+    cuts: list[int]
+    doubt: list[float]
+    doubtful: list[int]
+
+
+class Thumbnail(BaseModel):
+    """A small image of a frame, as a data URL."""
+
+    frame: int
+    image: str
+
+
+class ThumbnailList(BaseModel):
+    """Thumbnails in the order of their frames."""
+
+    thumbnails: list[Thumbnail]
 
 
 class ResultProgress(BaseModel):
@@ -63,12 +87,14 @@ def create_result_router(queue: JobQueue) -> APIRouter:
     """Create the routes of the results of finished jobs."""
     router = APIRouter(prefix="/v1/jobs/{job_id}", route_class=Route)
 
-    preview_options, object_options, project_options, result_options = (
+    preview_options, object_options, project_options, timeline_options, cutout_options, result_options = (
         Depends(read_options(names, queue.options))
         for names in (
             ("threshold", "keep", "drop", "edges"),
             ("threshold",),
             ("threshold", "keep", "drop"),
+            ("keep", "drop"),
+            (*get_options(MaskAdjustments), "edges", "keep", "drop"),
             (*get_options(MaskAdjustments), "edges", "objects", "keep", "drop", "background"),
         )
     )
@@ -82,19 +108,52 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
         If it is `interruptible` and the corrections change while it is written, the answer is 204.
         """
-        while True:  # the request of another client may have begun an interruptible one
-            with suppress(OutdatedError):
-                path = await queue.results.get(find(job_id), PREVIEW, values, interruptible=interruptible)
-                return FileResponse(path, media_type="video/mp4")
-            if interruptible:
-                return Response(status_code=status.HTTP_204_NO_CONTENT)
+        try:
+            path = await queue.results.get(find(job_id), PREVIEW, values, interruptible=interruptible)
+        except OutdatedError:
+            return Response(status_code=status.HTTP_204_NO_CONTENT)
+        return FileResponse(path, media_type="video/mp4")
 
-    @router.get("/preview/{frame}", response_class=FileResponse)
-    async def preview_frame(job_id: str, frame: int, values: dict[str, Any] = preview_options) -> Any:
-        """Get one picture of the preview, JPEG. That of the last correction does not wait for the rest of its shot."""
+    async def render(job_id: str, frame: int, task: Callable[..., bytes], values: dict[str, Any], wait: bool) -> Any:
         job = find(job_id)
         job.check_frame(frame)
-        return FileResponse(await queue.results.get(job, FRAME, values, frame=frame), media_type="image/jpeg")
+        await queue.results.find_folder(job)
+        if wait:
+            await queue.editor.wait(job, frame)
+        return await queue.render(job, task, frame, replace(queue.options, objects=False, **values))
+
+    @router.get("/preview/{frame}", response_class=Response, responses={200: {"content": {"image/jpeg": {}}}})
+    async def preview_frame(
+        job_id: str, frame: int, wait: bool = True, values: dict[str, Any] = preview_options
+    ) -> Response:
+        """Get one picture of the preview, also while the job runs; with `wait`, once corrections have reached it."""
+        job = find_job(queue, job_id)
+        job.check_frame(frame)
+        if job.state is JobState.done:
+            picture = await render(job_id, frame, frame_tasks.render_picture, values, wait)
+        elif any(correction["frame"] == frame for correction in job.corrections):
+            picture = await queue.editor.render_provisionally(job, frame)
+        else:
+            try:
+                picture = picture_path(queue.store.path(job), frame).read_bytes()
+            except FileNotFoundError:
+                raise ConflictError("the job is running, and keeps only its newest pictures; wait") from None
+        return Response(picture, media_type="image/jpeg")
+
+    @router.get("/cutout/{frame}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
+    async def cutout(job_id: str, frame: int, values: dict[str, Any] = cutout_options) -> Response:
+        """Get one frame of the result `cutouts`, RGBA of the video's size."""
+        return Response(await render(job_id, frame, frame_tasks.render_cutout, values, True), media_type="image/png")
+
+    @router.get("/thumbnails")
+    async def thumbnails(job_id: str, count: Annotated[int, Query(ge=1, le=100)] = 24) -> ThumbnailList:
+        """Get small images of evenly spaced frames."""
+        return ThumbnailList(thumbnails=await queue.render(find(job_id), frame_tasks.render_thumbnails, count))
+
+    @router.get("/timeline", response_model=Timeline)
+    async def timeline(job_id: str, values: dict[str, Any] = timeline_options) -> Any:
+        """Get the cuts of the video, and the frames to check first."""
+        return FileResponse(await queue.results.get(find(job_id), TIMELINE, values), media_type="application/json")
 
     @router.get("/times", response_model=FrameTimes)
     async def times(job_id: str) -> Any:

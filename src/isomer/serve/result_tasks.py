@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import errno
 import json
 import os
@@ -10,40 +9,32 @@ import shutil
 import tempfile
 import warnings
 import zipfile
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache, partial
 from pathlib import Path
 
-import numpy as np
-from numpy.typing import NDArray
-
-from isomer._legacy.jobs import CorrectionData, JobResults
-from isomer._legacy.migration import migrate
-from isomer.errors import InputError
-from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, RenderOptions, open_output
-from isomer.media.images.files import encode_image
-from isomer.media.reading.sampling import SampledFrames
-from isomer.media.writing.stream import write_frames
+from isomer.media import OUTPUT_FORMATS, Frame, FrameSource
+from isomer.media.labels import resize_labels
 from isomer.objects.contact_sheet import thumbnails
-from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import EditedMaps, MapSequence
-from isomer.objects.video_objects import VideoObjects
+from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
-from isomer.pipeline import read_results
+from isomer.pipeline import read_results, select_maps, write_outputs
 from isomer.results import Results
-from isomer.results.project import SUFFIX, default_project_path, save_project
+from isomer.results.job import job_results
+from isomer.results.project import SUFFIX, default_project_path
+from isomer.serve.doubt import choose_marks, estimate_doubt
+from isomer.serve.errors import OutdatedError
+from isomer.serve.frame_tasks import to_data_url
 from isomer.serve.jobs import SCRATCH
+from isomer.serve.old_jobs import at_threshold
 from isomer.serve.options import Limits
-from isomer.serve.preview import Preview, render_preview, stack_with_map
+from isomer.serve.preview import open_preview, write_preview
+from isomer.serve.projects import export_project
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
-from isomer.spool import probability_from_uint8, probability_to_uint8
 
-PREVIEW, FRAME, OBJECTS, PROJECT = "preview", "frame", "objects", "project"
+PREVIEW, OBJECTS, TIMELINE, PROJECT = "preview", "objects", "timeline", "project"
 """Kinds of results that are not in `isomer.media.OUTPUT_FORMATS`."""
-
-_open_preview = lru_cache(maxsize=1)(Preview)  # mostly the next correction is of the same job
 
 
 @dataclass(frozen=True)
@@ -52,9 +43,8 @@ class ResultRequest:
 
     kind: str  # key of `isomer.media.OUTPUT_FORMATS`, or one of the kinds above
     options: VideoOptions
-    corrections: Sequence[CorrectionData]
+    step: int  # number of corrections that it includes
     name: str  # name of the video for display
-    frame: int | None = None  # index of the frame, for the kind `FRAME`
 
 
 def write_result(
@@ -73,17 +63,20 @@ def write_result(
         frame_bytes = count_pixel_bytes(request.kind) * source.size[0] * source.size[1]
         folder_bytes = 2 * folder.stat().st_size  # the two folders that lead to `path` take space too
         quota = _FolderQuota(Path(scratch), max_bytes - folder_bytes, frame_bytes)
-        preview = _open_preview(folder / "preview.mp4")
-        with JobResults(folder, source, options.threshold, preview.shots, report) as results:
-            writer = _ResultWriter(request, source, results, preview, Path(scratch) / path.name)
-            if request.kind in OUTPUT_FORMATS:
-                writer.write_output(quota, report)
-            elif request.kind == PREVIEW:
-                writer.write_preview(report)
-            else:
-                {FRAME: writer.write_frame, OBJECTS: writer.write_objects, PROJECT: writer.write_project}[
-                    request.kind
-                ]()
+        results = Results.open(job_results(folder)).at_step(request.step)
+        if len(results.corrections) != request.step or (request.step and not results.steps[-1].is_complete):
+            raise OutdatedError
+        writer = _ResultWriter(request, folder, source, results, Path(scratch) / path.name)
+        if request.kind in OUTPUT_FORMATS:
+            writer.write_output(quota, report)
+        elif request.kind == PREVIEW:
+            write_preview(writer.path, folder, source, select_maps(results, options), options.edges, report)
+        elif request.kind == OBJECTS:
+            writer.write_objects()
+        elif request.kind == TIMELINE:
+            writer.write_timeline()
+        else:
+            writer.write_project(limits)
         quota.check()  # encoders write their last frames at the end
         path.parent.mkdir(parents=True, exist_ok=True)
         writer.path.replace(path)
@@ -103,9 +96,9 @@ class _ResultWriter:
     """Writes one result to `path`."""
 
     request: ResultRequest
+    folder: Path
     source: FrameSource
-    results: JobResults
-    preview: Preview
+    results: Results
     path: Path
 
     def write_output(self, quota: _FolderQuota, report: Report) -> None:
@@ -121,80 +114,46 @@ class _ResultWriter:
 
         output = OUTPUT_FORMATS[self.request.kind]
         target = self.path.with_name("images") if output.is_folder else self.path
-        with (
-            self._migrate() as results,
-            open_output(output, target, self.source, RenderOptions.from_options(options, self.source)) as writer,
-        ):
-            write_frames(read_results(read_frames(), results, options), [writer])
+        results = self.results
+        if not options.needs_tracking:  # object IDs are those of the job
+            results = at_threshold(self.folder, self.source, results, options.threshold)
+        write_outputs(self.source, read_results(read_frames(), results, options), [(output, target)], options)
         if output.is_folder:
             _move_to_zip(sorted(target.iterdir()), self.path)
 
     def write_objects(self) -> None:
         """Write the list of the objects as JSON, each with a thumbnail."""
-        _, objects = self.results.corrected(self.request.corrections)
-        images = thumbnails(objects, self.preview.frames({obj.best_frame for obj in objects.objects}))
-        listed = []
-        for obj in objects.objects:
-            image = base64.b64encode(encode_image(images[obj.id], ".jpg")).decode()
-            listed.append(obj.to_dict() | {"thumbnail": f"data:image/jpeg;base64,{image}"})
+        objects = self.results.objects
+        images = thumbnails(objects, open_preview(self.folder).frames({obj.best_frame for obj in objects.objects}))
+        listed = [
+            obj.to_dict()
+            | {
+                "is_shown": self._is_shown(obj),
+                "thumbnail": to_data_url(images[obj.id]),
+            }
+            for obj in objects.objects
+        ]
         self.path.write_text(json.dumps({"objects": listed}), encoding="utf-8")
 
-    def write_preview(self, report: Report) -> None:
-        """Write the preview with the corrections, the selected objects and the requested edges."""
-        options, original = self.request.options, self.results.maps
-        maps, objects = self._correct()
-        selected = objects.select(options.keep, options.drop) if objects else None
-        get_map = partial(_select, maps, objects, selected)
-        changed: Collection[int] = range(len(original))
-        if options.edges == VideoOptions.edges:  # those of the stored preview
-            if selected is None:
-                changed = maps.edited if isinstance(maps, EditedMaps) else ()
-            changed = {position for position in changed if not np.array_equal(original[position], get_map(position))}
-        self.preview.write_changed(self.path, self.source, changed, get_map, options.edges, report)
+    def _is_shown(self, obj: TrackedObject) -> bool:
+        """Return whether most of an object is in the masks without a selection, in its best frame."""
+        values = self.results.main_maps[obj.best_frame]
+        inside = values[resize_labels(self.results.labels[obj.best_frame], values.shape) == obj.id]
+        return bool(2 * (inside >= 255 * self.results.threshold).sum() > inside.size)
 
-    def write_frame(self) -> None:
-        """Write one picture of the preview."""
-        options, position = self.request.options, self.request.frame or 0
-        if not self.request.corrections:  # so that the first one need not wait for that
-            self.preview.shots.read(self.results.frame_times, {position})
-        maps, objects = self._correct()
-        selected = objects.select(options.keep, options.drop) if objects else None
-        [frame] = self.preview.frames({position})
-        segmented = render_preview(frame, self.source, _select(maps, objects, selected, position), options.edges)
-        self.path.write_bytes(encode_image(stack_with_map(segmented, self.source), self.path.suffix))
+    def write_timeline(self) -> None:
+        """Write cuts and doubtful frames as JSON."""
+        results = self.results
+        doubt = estimate_doubt(select_maps(results, self.request.options), results.shots)
+        marks = choose_marks(doubt, {correction.frame for correction in results.corrections})
+        self.path.write_text(json.dumps({"cuts": results.cuts, "doubt": doubt, "doubtful": marks}), encoding="utf-8")
 
-    def write_project(self) -> None:
+    def write_project(self, limits: Limits) -> None:
         """Write a zip with the two files of a project."""
-        if self.source.path.is_dir():
-            raise InputError("project: needs a video, but the job has images; submit a video")
-        if isinstance(self.source, SampledFrames):
-            raise InputError("project: needs a whole video, but the job has a part of one; submit the whole video")
         request = self.request
         project = self.path.with_name((Path(request.name).stem or "video") + SUFFIX)
-        with self._migrate() as results:
-            save_project(project, results, self.source, request.options, request.name)
+        export_project(project, self.folder, self.results, request.options, limits, request.name)
         _move_to_zip([project, default_project_path(project)], self.path)
-
-    def _migrate(self) -> Results:
-        results = Results(threshold=self.request.options.threshold)
-        corrections = [Correction.from_dict(dict(correction)) for correction in self.request.corrections]
-        migrate(results, self.source, self.results.open_cache(), corrections)
-        return results
-
-    def _correct(self) -> tuple[MapSequence, VideoObjects | None]:
-        """Return the maps with the corrections of the job, and the objects if the result needs them."""
-        if self.request.corrections:
-            return self.results.corrected(self.request.corrections, self.request.frame)
-        return self.results.maps, self.results.objects() if self.request.options.needs_tracking else None
-
-
-def _select(
-    maps: MapSequence, objects: VideoObjects | None, selected: set[int] | None, position: int
-) -> NDArray[np.uint8]:
-    """Return the map of a frame with the selected objects only."""
-    if objects is None or selected is None:
-        return maps[position]
-    return probability_to_uint8(objects.remove_unselected(position, probability_from_uint8(maps[position]), selected))
 
 
 class _FolderQuota:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -18,37 +18,44 @@ from isomer.serve.jobs import RANGE
 from isomer.serve.options import Limits
 
 
-def open_upload(folder: Path, limits: Limits, *, audio: bool = False, image16: bool = False) -> FrameSource:
+def open_upload(
+    folder: Path, limits: Limits, *, audio: bool = False, image16: bool = False, renumber: bool = True
+) -> FrameSource:
     """Return the frames of a job with its frame rate, only those in its time range if it has one."""
-    images, stated = folder / "frames", _read_stated(folder)
+    images, stated = folder / "frames", read_stated(folder)
     path = images if images.is_dir() else folder / "video"
     source = open_frames(path, limits.pixels, fps=stated.get("fps"), audio=audio, deep=image16)
+    if "frames" in stated:  # those of a project
+        first, last, stride = stated["frames"]
+        return SampledFrames(source, stride, first, last, renumber=renumber)
     if "start" not in stated:
         return source
     start: str | int = f"{stated['start']}s"
     if not stated.get("keeps_held_frame"):  # a stored job whose results begin with the next frame
         earliest = max(0, stated["start"] - 0.001)
         start = next((frame.index for frame in seek_frames(source, time=earliest) if frame.time >= earliest), start)
-    return SampledFrames(source, start=start, end=stated["end"] and f"{stated['end']}s", renumber=True)
+    return SampledFrames(source, start=start, end=stated["end"] and f"{stated['end']}s", renumber=renumber)
 
 
 def read_crop(folder: Path) -> str | None:
     """Return the part of the frame that a job is about, or None for the whole; see `VideoOptions.crop`."""
-    return _read_stated(folder).get("crop")
+    return read_stated(folder).get("crop")
 
 
-def _read_stated(folder: Path) -> dict[str, Any]:
+def read_stated(folder: Path) -> dict[str, Any]:
+    """Return what the client has stated about an upload; see `isomer.serve.tasks`."""
     path = folder / RANGE
     return json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
 
 
-def check_upload(folder: Path, limits: Limits) -> None:
-    """Check the header of an upload, without decoding a frame."""
+def check_upload(folder: Path, limits: Limits) -> FrameSource:
+    """Check the header of an upload, without decoding a frame, and return its frames."""
     if (folder / "video").exists():
         check_video(folder / "video", limits)
     source = open_upload(folder, limits)
     if source.count is not None and source.count > limits.frames:
         raise _too_many_frames(f"{source.path}: {source.count}", limits)
+    return source
 
 
 def check_video(path: Path, limits: Limits) -> None:
@@ -70,7 +77,8 @@ def check_video(path: Path, limits: Limits) -> None:
 class LimitedFrames:
     """Frames of a source that end with an error after the maximum number, because headers can state a wrong one."""
 
-    def __init__(self, source: FrameSource, limits: Limits) -> None:
+    def __init__(self, source: FrameSource, limits: Limits, on_read: Callable[[], object]) -> None:
+        self._on_read = on_read
         self._frames = SampledFrames(source)
         self._path = source.path
         self._limits = limits
@@ -79,6 +87,7 @@ class LimitedFrames:
         for frame in self._frames:
             if frame.index >= self._limits.frames:
                 raise _too_many_frames(f"{self._path}: more than {self._limits.frames}", self._limits)
+            self._on_read()
             yield frame
 
 

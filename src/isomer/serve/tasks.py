@@ -2,43 +2,45 @@
 
 The folder of a job has
 
+    job.json           its record, see `isomer.serve.jobs`
     video or frames/   the upload
-    range.json         `start` and `end` in seconds, frame rate `fps` and `crop`, as far as they are given
-    maps.zip           the probability maps; objects and corrections are beside it, see `isomer._legacy.jobs`
-    preview.mp4        the video of the page, see `isomer.serve.preview`
-    times.json         times of the frames in seconds
+    range.json         `start` and `end` in seconds, frame rate `fps` and `crop` if given; or `frames` of a project
+    project/           a project that was uploaded with the video
+    masks/             its `isomer.results.Results`
+    preview/           the video of the page without corrections, see `isomer.serve.preview`; frame times
     backgrounds/       uploaded backgrounds of composites
-    results/           results, in a folder for each combination of options
+    outputs/           written results, in a folder for each list of corrections and each combination of options
 
+Other files are those of format 1, which stay as they were.
 The last argument of each task receives its progress.
 """
 
 from __future__ import annotations
 
-import json
 import warnings
-from collections.abc import Iterable
-from contextlib import closing
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from pathlib import Path
+from typing import Any
 
-import numpy as np
-from numpy.typing import NDArray
-
-from isomer._legacy.jobs import store_job_maps
 from isomer.errors import InputError
-from isomer.media import Frame, FrameSource, open_output
-from isomer.media.images.files import is_still_image, read_gray
+from isomer.media import Frame, FrameSource
+from isomer.media.images.files import is_still_image
 from isomer.media.writing.background import open_background
-from isomer.objects.tracked_object import FrameTime
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.pipeline import segment_to_results
+from isomer.results import Results
+from isomer.results.job import job_results
 from isomer.segment import Segmenter
+from isomer.serve.jobs import PROJECT_FILES
+from isomer.serve.old_jobs import migrate_results
 from isomer.serve.options import Limits
-from isomer.serve.preview import create_preview_format, render_preview
+from isomer.serve.preview import create_preview, update_preview
+from isomer.serve.projects import check_project, import_project
 from isomer.serve.source import LimitedFrames, check_upload, check_video, open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
-from isomer.spool import probability_to_uint8
+
+_MAX_PROGRESS = 0.99  # of a job that is not done
 
 
 @dataclass(frozen=True)
@@ -50,6 +52,7 @@ class JobSummary:
     height: int  # height of the frames in pixels
     fps: float  # frames per second
     warning: str | None  # problem with the video that did not stop its segmentation, or None
+    restored: dict[str, Any] = field(default_factory=dict)  # fields of the job that a project gives
 
 
 def load(options: VideoOptions, report: Report) -> None:
@@ -57,10 +60,13 @@ def load(options: VideoOptions, report: Report) -> None:
     _load_segmenter(options)
 
 
-def check(folder: Path, limits: Limits, report: Report) -> None:
-    """Check the upload of a job; see `isomer.serve.source.check_upload`."""
+def check(folder: Path, limits: Limits, report: Report) -> dict[str, Any]:
+    """Check the upload of a job, and return the fields of the job that its header states."""
     with shorten_paths(folder):
-        check_upload(folder, limits)
+        if (folder / PROJECT_FILES).exists():
+            check_project(folder, limits)
+        source = check_upload(folder, limits)
+    return {"frames_total": source.count, "width": source.size[0], "height": source.size[1], "fps": float(source.fps)}
 
 
 def check_background(path: Path, limits: Limits, report: Report) -> None:
@@ -76,42 +82,81 @@ def check_background(path: Path, limits: Limits, report: Report) -> None:
         ) from error
 
 
-def segment(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Segment the upload of a job, and write its maps, preview and frame times."""
+def segment(
+    folder: Path, options: VideoOptions, limits: Limits, report: Report, segmenter: Segmenter | None = None
+) -> JobSummary:
+    """Segment the upload of a job, and write its results and its preview."""
+    if (folder / PROJECT_FILES).exists():
+        return _restore(folder, options, limits, report)
     with shorten_paths(folder), warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always")
         source = open_upload(folder, limits, audio=options.audio)
-        report(0, source.count)
         options = replace(options, crop=read_crop(folder))
-        with closing(_load_segmenter(options).predict_maps(LimitedFrames(source, limits), flow=False)) as predictions:
-            maps = ((prediction.frame, probability_to_uint8(prediction.probability)) for prediction in predictions)
-            count = _store(folder, source, maps, report)
-    width, height = source.size
+        results, progress = Results(job_results(folder), options.threshold), _Progress(source, options, report)
+
+        def show(frame: Frame) -> None:
+            add_to_preview(frame, results.main_maps[len(results) - 1])
+            progress.count_segmented()
+
+        with create_preview(folder, source) as add_to_preview:
+            frames = LimitedFrames(source, limits, progress.count_read)
+            segment_to_results(segmenter or _load_segmenter(options), frames, results, show)
+        update_preview(folder, source, results.main_maps)
     warning = next((str(item.message) for item in caught if issubclass(item.category, UserWarning)), None)
-    return JobSummary(count, width, height, float(source.fps), warning)
+    return JobSummary(len(results), *source.size, float(source.fps), warning)
 
 
-def upgrade(folder: Path, limits: Limits, report: Report) -> None:
-    """Convert a job of version 0.2, whose maps are images in the folder `probabilities`, to the present files."""
+class _Progress:
+    """Reports the segmented frames. Passes before the last one yield none, so the frames that they read count too."""
+
+    def __init__(self, source: FrameSource, options: VideoOptions, report: Report) -> None:
+        self._total, self._passes, self._report = source.count, options.preset_values.passes, report
+        self._read = self._segmented = 0
+        report(0, source.count)
+
+    def count_read(self) -> None:
+        self._read += 1
+        if not self._segmented:
+            self._send()
+
+    def count_segmented(self) -> None:
+        self._segmented += 1
+        self._send()
+
+    def _send(self) -> None:
+        total = self._total or 0
+        done = min(self._read, (self._passes - 1) * total) + self._segmented
+        self._report(self._segmented, self._total, min(_MAX_PROGRESS, done / (self._passes * total)) if total else 0.0)
+
+
+def _restore(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Take the results of a job from its project, and write its preview."""
+    with shorten_paths(folder):
+        restored, source = import_project(folder, limits), open_upload(folder, limits, audio=options.audio)
+        return JobSummary(_write_preview(folder, source, report), *source.size, float(source.fps), None, restored)
+
+
+def upgrade(folder: Path, corrections: list[dict[str, Any]], threshold: float, limits: Limits, report: Report) -> None:
+    """Give a job of format 1 its results and a new preview."""
     with shorten_paths(folder), warnings.catch_warnings():
         warnings.simplefilter("ignore")  # the job has the warnings of its segmentation
-        source = open_upload(folder, limits)
-        maps = ((frame, read_gray(folder / "probabilities" / f"{frame.name}.png", limits.pixels)) for frame in source)
-        _store(folder, source, maps, report)
+        source = open_upload(folder, limits, audio=True)
+        if not job_results(folder).exists():
+            migrate_results(folder, source, corrections, threshold, limits)
+        _write_preview(folder, source, report)
 
 
-def _store(folder: Path, source: FrameSource, maps: Iterable[tuple[Frame, NDArray[np.uint8]]], report: Report) -> int:
-    """Write preview, frame times and, last, the maps of a job; return the number of frames."""
-    times = []
-    with store_job_maps(folder) as store_map:
-        with open_output(create_preview_format(source), folder / "preview.mp4", source) as preview_writer:
-            for frame, values in maps:
-                store_map(FrameTime(frame.index, frame.time), values)
-                preview_writer.write(render_preview(frame, source, values, VideoOptions.edges))
-                times.append(frame.time)
-                report(len(times), source.count)
-        (folder / "times.json").write_text(json.dumps({"times": times}), encoding="utf-8")
-    return len(times)
+def _write_preview(folder: Path, source: FrameSource, report: Report) -> int:
+    """Write the preview of a job whose results were not computed here; return the number of frames."""
+    maps = Results.open(job_results(folder)).at_step(0).main_maps
+    count = 0
+    with create_preview(folder, source) as add_to_preview:
+        for count, (frame, values) in enumerate(zip(source, maps, strict=False), start=1):
+            add_to_preview(frame, values)
+            report(0, len(maps), _MAX_PROGRESS * count / len(maps))
+        if count < len(maps):
+            raise InputError(f"video: has {count} frames, but its masks are of {len(maps)}; submit the original video")
+    return count
 
 
 @lru_cache(maxsize=1)

@@ -13,6 +13,7 @@ from python_multipart.exceptions import FormParserError
 from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.requests import ClientDisconnect
 
+from isomer.serve.jobs import PROJECT_FILES
 from isomer.serve.options import Limits
 
 if TYPE_CHECKING:
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 _IMAGE_SUFFIXES = {b"\x89PNG\r\n\x1a\n": ".png", b"\xff\xd8\xff": ".jpg"}
 """Suffixes of image files by their first bytes."""
 _SIGNATURE_BYTES = 8  # maximum length of these first bytes
+_MAX_PROJECT_FILES = 2
 _MAX_NAME = 120  # maximum number of characters of a displayed name
 _STALL_SECONDS = 30  # maximum time without data, after which the client seems to be gone
 
@@ -41,7 +43,8 @@ def get_upload_size(request: Request, limits: Limits) -> int:
 async def receive_form(request: Request, folder: Path, limits: Limits) -> str:
     """Write the field `video` of a form to `folder/video`, or its fields `frames` to `folder/frames/00000.png`, ...
 
-    Return the name of the video for display. File names of clients are never used for files.
+    Fields `project` go to `folder/project/1` and `2`. Return the name of the video for display. File names of clients
+    are never used for files.
     """
     kind, options = parse_options_header(request.headers.get("content-type"))
     if kind != b"multipart/form-data" or not options.get(b"boundary"):
@@ -91,6 +94,7 @@ class _Form:
         self._first_bytes = bytearray()
         self._file: BinaryIO | None = None
         self._is_image = False
+        self._project_count = 0
         self.file_count = 0
         self.name = ""
         self.is_complete = False
@@ -127,6 +131,11 @@ class _Form:
     def _on_headers_finished(self) -> None:
         _, options = parse_options_header(self._headers.get(b"content-disposition"))
         field = options.get(b"name", b"")
+        if field == b"project" and self._project_count < _MAX_PROJECT_FILES:
+            self._project_count += 1
+            (self._folder / PROJECT_FILES).mkdir(exist_ok=True)
+            self._file = (self._folder / PROJECT_FILES / str(self._project_count)).open("wb")
+            return
         follows_image, self._is_image = self._is_image, field == b"frames"
         if field not in (b"video", b"frames") or (self.file_count and not (follows_image and self._is_image)):
             raise _refuse("the form has another field; send one `video`, or `frames`, and nothing else")

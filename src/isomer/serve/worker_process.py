@@ -25,8 +25,11 @@ from isomer.serve.errors import INTERNAL_ERROR, OutdatedError, report_full_disk
 if TYPE_CHECKING:
     from isomer.serve.jobs import Job
 
-Report = Callable[[int, "int | None"], None]
-"""Receives the progress of a task as (done, total) in frames; total is None if it is unknown."""
+Report = Callable[..., None]
+"""Receives the progress of a task as (done, total) in frames; total is None if it is unknown.
+
+A task that reads the frames several times adds the done fraction of all its work.
+"""
 
 
 class WorkerError(RuntimeError):
@@ -58,7 +61,7 @@ class WorkerProcess:
         task: Callable[..., Any],
         *arguments: object,
         seconds: float,
-        report: Report = lambda done, total: None,
+        report: Report = lambda *progress: None,
         is_outdated: Callable[[], bool] = lambda: False,
     ) -> Any:
         """Run `task(*arguments, report)` in the process and return its result; `kill` ends the tasks of a job.
@@ -71,8 +74,8 @@ class WorkerProcess:
         """
         loop = asyncio.get_running_loop()
 
-        def forward(done: int, total: int | None) -> None:
-            loop.call_soon_threadsafe(report, done, total)
+        def forward(*progress: object) -> None:
+            loop.call_soon_threadsafe(report, *progress)
             if is_outdated() and self._connection:
                 self._connection.send(None)
 
@@ -155,10 +158,13 @@ def _run_tasks(connection: Connection, environment: dict[str, str]) -> None:
     os.environ.update(environment)
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the server, which then ends this process
 
-    def report(done: int, total: int | None) -> None:
-        if connection.poll():
-            raise OutdatedError
-        connection.send(("progress", done, total))
+    lock = threading.Lock()  # the thread that reads frames reports too
+
+    def report(*progress: object) -> None:
+        with lock:
+            if connection.poll():
+                raise OutdatedError
+            connection.send(("progress", *progress))
 
     with suppress(EOFError, BrokenPipeError):  # the server has ended
         while True:

@@ -6,6 +6,8 @@ export const FORMAT_GROUPS = [
     formats: {
       overlay: ["Overlay", "MP4", "To show what was found: the object tinted, the rest dimmed"],
       cutout: ["Cutout", "WebM", "For websites and OBS: the object on a transparent background"],
+      "cutout-webp": ["Cutout", "animated WebP", "A sticker for chats and websites, with soft edges"],
+      "cutout-gif": ["Cutout", "GIF", "A sticker for slides, with hard edges"],
       prores: ["Cutout", "ProRes 4444", "For Premiere, After Effects, Final Cut and Resolve"],
       composite: ["New background", "MP4", "Ready to share: the object on the background that you chose"],
       hevc: ["New background", "HEVC, 10 bits", "The same for HDR and grading"],
@@ -36,7 +38,7 @@ export const FORMAT_GROUPS = [
       cvat: ["CVAT", "XML", "To go on annotating in CVAT"],
       "label-studio": ["Label Studio", "JSON", "To go on annotating in Label Studio"],
       prompts: ["Prompts", "JSON", "Boxes and points for SAM 2 and matting tools"],
-      project: ["Project", "isomer.json, zip", "To go on with isomer correct and isomer segment beside the video"],
+      project: ["Project", "isomer.json, zip", "Masks and corrections: open it here again with its video, or with isomer correct"],
     },
   },
 ];

@@ -36,10 +36,10 @@ export async function followJob(id, signal) {
   }
 }
 
-function describeJob({ state, position, frames_done: done, frames_total: total, frames_per_second: rate }) {
+function describeJob({ state, position, progress, frames_done: done, frames_total: total, frames_per_second: rate }) {
   if (state === "queued") return showProgress(null, "Waiting", `number ${position} in the queue`);
-  if (!done) return showProgress(null, "Starting");
+  if (!done) return progress ? showProgress(progress, "Reading the video") : showProgress(null, "Starting");
   const remaining = rate && total && done >= MIN_FRAMES ? `, ${formatDuration((total - done) / rate)} left` : "";
   const count = total ? `frame ${done} of ${total}` : `frame ${done}`;
-  showProgress(total ? Math.min(done / total, 1) : null, "Finding the object", count + remaining);
+  showProgress(total ? progress : null, "Finding the object", count + remaining);
 }

@@ -65,23 +65,24 @@ function cancelJob(id) {
   request(`v1/jobs/${id}`, { method: "DELETE" }).catch(console.error);
 }
 
-/** Upload a file and open its job. */
-async function submit(file, parameters, signal) {
+/** Upload a video, with the files of its project if there are any, and open its job. */
+async function submit(file, parameters, signal, project = []) {
   showWork(file.name, goHome);
   await read("metrics", "blob", signal); // asks for the token, if there is one, before anything is sent
   const showSent = (fraction) => {
     if (fraction < 1) showProgress(fraction, "Uploading", `${Math.round(100 * fraction)} %`);
     else showProgress(null, "Checking");
   };
-  const job = await uploadVideo(file, parameters, showSent, signal);
+  const job = await uploadVideo(file, project, parameters, showSent, signal);
   if (signal.aborted) return;
   saveVideo(job.id, { name: job.name, quality: job.quality });
   goTo(`#${job.id}`);
 }
 
-function openFile(file) {
+function openFile(file, project) {
   const signal = leave();
-  showSetup(file, (parameters) => attempt(signal, () => submit(file, parameters, signal)), signal);
+  if (project.length) attempt(signal, () => submit(file, {}, signal, project));
+  else showSetup(file, (parameters) => attempt(signal, () => submit(file, parameters, signal)), signal);
 }
 
 function openExample(address) {

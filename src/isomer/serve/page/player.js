@@ -14,8 +14,7 @@ import { connectShortcuts } from "./shortcuts.js";
 import { isVisible, showView } from "./views.js";
 import { Zoom } from "./zoom.js";
 
-const MAX_LISTED_FRAMES = 600; // of a video whose objects are looked for unasked
-const POLL_MS = 1000;
+const POLL_MS = 400;
 const THUMBNAIL_HEIGHT = 54;
 const $ = (id) => document.getElementById(id);
 const selected = (name) => document.querySelector(`[name=${name}]:checked`).value;
@@ -40,14 +39,16 @@ let current = null; // the job that is open, and what belongs to it alone
 export async function openPlayer(job, signal) {
   const { times } = await read(`v1/jobs/${job.id}/times`, "json", signal);
   current = { job, times, signal, pending: [], sending: Promise.resolve(), choices: null, isStale: false, isLoading: false };
-  Object.assign(current, { clicked: null, still: null, isPrepared: false, hasOtherObjects: false });
-  const { view = "overlay", dropped = [], ...values } = findVideo(job.id)?.settings ?? {};
+  Object.assign(current, { clicked: null, still: null, prepared: null, hasOtherObjects: false, saving: Promise.resolve() });
+  const { view = "overlay", dropped = null, ...values } = findVideo(job.id)?.settings ?? job.settings;
   settings.restoreSettings(values);
   document.querySelector(`[name=view][value=${view}]`).checked = true;
+  $("find-objects").hidden = false;
   objects.clear();
   objects.drop(dropped);
   playback.close();
   $("sound").hidden = true;
+  if (dropped?.length) await findObjects(); // some of them may be gone
   await loadPreview(current);
   $("player-name").textContent = $("player-name").title = job.name;
   $("facts").textContent = `${job.width} × ${job.height}, ${times.length} frames, ${+job.fps.toFixed(2)} fps`;
@@ -61,8 +62,7 @@ export async function openPlayer(job, signal) {
   saveVideo(job.id, { thumbnail: renderer.createThumbnail(THUMBNAIL_HEIGHT) });
   playback.play();
   backgroundFile.open(job, signal);
-  $("find-objects").hidden = false;
-  if (times.length <= MAX_LISTED_FRAMES) findObjects();
+  if (!objects.length) findObjects();
 }
 
 export function closePlayer() {
@@ -92,7 +92,8 @@ export function connectPlayer(description) {
   $("find-objects").onclick = findObjects;
   $("redraw").onclick = () => correct({ redraw: true });
   $("undo").onclick = undo;
-  $("picture").onpointerenter = $("picture").onfocus = prepareCorrections;
+  $("redo").onclick = redo;
+  $("picture").onpointerenter = $("picture").onfocus = $("scrub").onchange = prepareCorrections;
   connectShortcuts(
     {
       " ": () => playback.toggle(),
@@ -106,6 +107,8 @@ export function connectPlayer(description) {
       f: toggleFullScreen,
       m: toggleSound,
       "Ctrl+z": undo,
+      "Ctrl+Z": redo,
+      "Ctrl+y": redo,
     },
     () => isVisible("player"),
   );
@@ -158,16 +161,11 @@ function toggleFullScreen() {
 
 /** The choices that decide which masks the preview has. */
 function readChoices() {
-  const { threshold, edges } = settings.readSettings();
-  return { threshold, edges, dropped: [...objects.dropped] };
-}
-
-function choiceParameters({ threshold, edges, dropped }) {
-  return [["threshold", threshold], ["edges", edges], ...dropped.map((id) => ["drop", id])];
+  return { edges: settings.readSettings().edges, dropped: objects.dropped };
 }
 
 function previewAddress(opened, path = "") {
-  return `v1/jobs/${opened.job.id}/preview${path}?${new URLSearchParams(choiceParameters(readChoices()))}`;
+  return `v1/jobs/${opened.job.id}/preview${path}?${new URLSearchParams([["edges", readChoices().edges], ...objects.toParameters()])}`;
 }
 
 /** Show the frame of a new correction until the whole preview is there, which takes much longer. */
@@ -177,11 +175,12 @@ async function loadStill(opened, index) {
   if (opened === current && playback.index === index) showFrame(opened.still.image, index);
 }
 
-/** With its first frame the server reads what corrections need, so that the first click is as quick as later ones. */
+/** Have the server compute what a click on this frame needs, while the user still looks at it. */
 function prepareCorrections() {
-  if (!current || current.isPrepared || current.times.length > MAX_LISTED_FRAMES) return;
-  current.isPrepared = true;
-  request(previewAddress(current, `/${playback.index}`), { signal: current.signal }).catch(() => {});
+  const frame = playback.target ?? playback.index;
+  if (!current || current.prepared === frame) return;
+  current.prepared = frame;
+  request(`v1/jobs/${current.job.id}/corrections/prepare?frame=${frame}`, { method: "POST", signal: current.signal }).catch(() => {});
 }
 
 async function loadPreview(opened) {
@@ -207,13 +206,14 @@ async function changeChoices() {
   if (opened.isLoading) return;
   opened.isLoading = true;
   describeCorrections();
-  if (opened.job.corrections.length) showRedrawing(opened).catch(() => {}); // errors are those of the preview
+  if (opened.job.corrections.length) showSpread(opened).catch(() => {}); // errors are those of the preview
   try {
     while (opened.isStale) {
       opened.isStale = false;
       const { clicked } = opened;
       opened.clicked = null;
       if (clicked) await loadStill(opened, clicked.frame);
+      if (opened.hasOtherObjects && objects.dropped?.length && !opened.isStale) await findObjects(); // some may be gone
       if (!opened.isStale) await loadPreview(opened);
     }
     if (opened === current && opened.hasOtherObjects) findObjects();
@@ -234,35 +234,28 @@ async function changeChoices() {
   }
 }
 
-/** While the preview is loading, show how far the server is with redrawing a shot. */
-async function showRedrawing(opened) {
+/** While the preview is loading, show how far the last correction has spread. */
+async function showSpread(opened) {
   while (opened.isLoading) {
+    const spread = await (await request(`v1/jobs/${opened.job.id}/corrections/progress`, { signal: opened.signal })).json();
+    const text = spread.is_complete ? "Updating…" : `Updating… ${Math.floor(100 * spread.progress)} %`;
+    if (opened.isLoading) $("correction-state").textContent = text;
     await sleep(POLL_MS, opened.signal);
-    if (!opened.job.corrections.at(-1)?.redraw) continue;
-    const files = await (await request(`v1/jobs/${opened.job.id}/results`, { signal: opened.signal })).json();
-    const file = files.find(({ frames_total }) => frames_total);
-    if (file && opened.isLoading) $("correction-state").textContent = `Redrawing: ${Math.floor((100 * file.frames_done) / file.frames_total)} %`;
   }
 }
 
 function changeSetting(id) {
   saveSettings();
   if (id === "edges") changeChoices();
-  if (id === "threshold") changeThreshold();
 }
 
-/** Another threshold can give other objects, so all of them are in again. */
-function changeThreshold() {
-  const needsPreview = objects.dropped.size > 0 || current.job.corrections.length > 0;
-  const isListed = objects.length > 0;
-  if (isListed || objects.dropped.size > 0) objects.clear();
-  if (needsPreview) changeChoices();
-  if (isListed) findObjects();
-}
-
+/** Keep the settings in this browser, and with the job: the demo has another address, and so other storage, each time. */
 function saveSettings() {
-  const values = { ...settings.readSettings(), view: selected("view"), dropped: [...objects.dropped] };
-  saveVideo(current.job.id, { settings: values });
+  const values = { ...settings.readSettings(), view: selected("view"), dropped: objects.dropped };
+  const { id } = current.job;
+  saveVideo(id, { settings: values });
+  const send = () => request(`v1/jobs/${id}/settings`, { method: "POST", body: JSON.stringify(values), keepalive: true });
+  current.saving = current.saving.then(send).catch(console.warn); // the next change sends all of them again
 }
 
 async function findObjects() {
@@ -270,8 +263,7 @@ async function findObjects() {
   const button = $("find-objects");
   button.textContent = "Finding objects…";
   try {
-    const { threshold } = readChoices();
-    const { objects: found } = await (await request(`v1/jobs/${opened.job.id}/objects?threshold=${threshold}`, { signal: opened.signal })).json();
+    const { objects: found } = await (await request(`v1/jobs/${opened.job.id}/objects`, { signal: opened.signal })).json();
     if (opened !== current) return;
     objects.show(found, opened.times.length);
     button.hidden = found.length > 0;
@@ -301,6 +293,10 @@ function undo() {
   if (current.job.corrections.length) changeCorrections("/last", { method: "DELETE" });
 }
 
+function redo() {
+  if (current.job.undone.length) changeCorrections("/redo", { method: "POST" });
+}
+
 function changeCorrections(path, options, onAnswer = () => {}) {
   const opened = current;
   opened.sending = opened.sending.then(async () => {
@@ -311,8 +307,8 @@ function changeCorrections(path, options, onAnswer = () => {}) {
       onAnswer();
       showNotice("");
       const last = job.corrections.at(-1);
-      opened.clicked = last?.frame === playback.index && !last.redraw ? last : null;
-      opened.hasOtherObjects = objects.length > 0;
+      opened.clicked = options.method === "POST" && last.frame === playback.index && !last.redraw ? last : null;
+      opened.hasOtherObjects = true;
       changeChoices();
     } catch (error) {
       if (opened !== current) return;
@@ -334,11 +330,13 @@ function describeCorrections() {
   const text = current.isLoading ? "Updating…" : count ? `${count} correction${count > 1 ? "s" : ""}` : "";
   if ($("correction-state").textContent !== text) $("correction-state").textContent = text;
   $("undo").hidden = !count;
+  $("redo").hidden = !current.job.undone.length;
 }
 
 function describeDownload(format) {
   const { id, name } = current.job;
-  const parameters = new URLSearchParams([...settings.downloadParameters(), ...[...objects.dropped].map((dropped) => ["drop", dropped])]);
+  const chosen = settings.downloadParameters().filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
+  const parameters = new URLSearchParams([...chosen, ...objects.toParameters($("objects").checked)]);
   const results = `v1/jobs/${id}/results`;
   const url = format === "project" ? `v1/jobs/${id}/project` : `${results}/${format}`;
   return { url: `${url}?${parameters}`, results, name: `${name.replace(/\.[^.]*$/, "")}_${format}` };

@@ -1,4 +1,4 @@
-// The user's videos: their job IDs and settings, kept in this browser because the server lists no jobs.
+// The user's videos: their job IDs and settings, kept in this browser because only the demo lists its jobs.
 
 const KEY = `isomer:videos:${location.pathname}`;
 const MAX_VIDEOS = 50; // each with a thumbnail; browsers store about 5 MB

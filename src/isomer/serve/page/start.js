@@ -1,22 +1,35 @@
 // The first view: choose a file, an example or a video from before.
 
 import { formatDuration } from "./format-time.js";
+import { showNotice } from "./messages.js";
 import { RefusedError, request } from "./server.js";
 import { forgetVideo, listVideos } from "./saved-videos.js";
 import { isVisible, showView } from "./views.js";
 
 const STATES = { queued: "waiting", running: "in progress", failed: "failed", lost: "failed" };
+const PROJECT_FILE = /\.(zip|json)$/i;
 const $ = (id) => document.getElementById(id);
+let project = []; // files of a project that wait for their video
 
 export function showStart() {
   $("file").value = "";
+  project = [];
   showVideos();
   showView("start");
 }
 
-/** Call `onFile` with each file that the user chooses or drops, and `onExample` with the address of an example. */
+/** Call `onFile` with each video that the user chooses or drops and the files of its project, `onExample` with an address. */
 export function connectStart(onFile, onExample) {
-  $("file").onchange = () => $("file").files[0] && onFile($("file").files[0]);
+  const take = (files) => {
+    const video = files.find(({ name }) => !PROJECT_FILE.test(name));
+    project.push(...files.filter(({ name }) => PROJECT_FILE.test(name)));
+    if (video) onFile(video, project.splice(0));
+    else if (project.length) showNotice(`Now choose the video of ${project[0].name}.`);
+  };
+  $("file").onchange = () => {
+    take([...$("file").files]);
+    $("file").value = "";
+  };
   for (const button of document.querySelectorAll("[data-example]")) {
     button.onclick = () => onExample(button.dataset.example);
     const video = button.querySelector("video");
@@ -27,14 +40,30 @@ export function connectStart(onFile, onExample) {
     addEventListener(type, (event) => {
       event.preventDefault(); // the browser would leave the page for the file
       $("drop").classList.toggle("over", type === "dragenter" || type === "dragover");
-      const file = type === "drop" && event.dataTransfer.files[0];
-      if (file && !isVisible("work")) onFile(file);
+      if (type === "drop" && !isVisible("work")) take([...event.dataTransfer.files]);
     });
   }
 }
 
-function showVideos() {
-  const videos = listVideos();
+/** Show the videos of this browser or, if the server lists its jobs, those and the room that they take. */
+async function showVideos() {
+  const fetchJSON = async (path) => (await request(path)).json();
+  showList(listVideos());
+  try {
+    const server = await fetchJSON("v1/server");
+    if (!server.lists_jobs) return;
+    showList((await fetchJSON("v1/jobs")).jobs);
+    $("storage").textContent = `${formatBytes(server.stored_bytes)} of ${formatBytes(server.storage_limit_bytes)} used, in ${server.folder}`;
+  } catch (error) {
+    console.warn(error); // each video of the list says that the server does not answer
+  }
+}
+
+function formatBytes(bytes) {
+  return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${+(bytes / 2 ** 30).toFixed(1)} GiB`;
+}
+
+function showList(videos) {
   $("saved").hidden = videos.length === 0;
   $("saved-videos").replaceChildren(...videos.map(createItem));
 }
@@ -58,13 +87,16 @@ function createItem(video) {
 async function describeState(id, item, state) {
   try {
     const job = await (await request(`v1/jobs/${id}`)).json();
-    const left = job.expires && job.expires - Date.now() / 1000;
-    state.textContent = STATES[job.state] ?? `kept for another ${formatDuration(left)}`;
+    const kept = job.expires ? `kept for another ${formatDuration(job.expires - Date.now() / 1000)}` : "kept until you delete it";
+    state.textContent = STATES[job.state] ?? `${kept}, ${formatBytes(job.bytes)}`;
+    if (job.state !== "done" || item.querySelector("img[src^=data]")) return;
+    const { thumbnails } = await (await request(`v1/jobs/${id}/thumbnails?count=1`)).json();
+    item.querySelector("img").src = thumbnails[0].image;
   } catch (error) {
     if (error.status !== 404) return (state.textContent = error.message);
     forgetVideo(id);
     item.remove();
-    $("saved").hidden = listVideos().length === 0;
+    $("saved").hidden = $("saved-videos").children.length === 0;
   }
 }
 

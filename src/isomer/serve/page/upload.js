@@ -3,15 +3,16 @@
 import { ConnectionError, authorization, createError, request } from "./server.js";
 
 /**
- * Upload a file and return its job.
+ * Upload a video, with the files of its project if it has one, and return its job.
  *
  * `parameters` are those of the request, `onProgress` receives the fraction that is sent. Aborting `signal` also
  * cancels a file that the server is still checking: its job has no ID yet, so it is removed as soon as it has one.
  */
-export function uploadVideo(file, parameters, onProgress, signal) {
+export function uploadVideo(file, project, parameters, onProgress, signal) {
   return new Promise((resolve, reject) => {
     const form = new FormData();
     form.append("video", file);
+    for (const part of project) form.append("project", part);
     const upload = new XMLHttpRequest(); // fetch does not report the progress of an upload
     let isSent = false;
     upload.open("POST", `v1/jobs?${new URLSearchParams(parameters)}`);

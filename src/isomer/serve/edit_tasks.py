@@ -1,0 +1,159 @@
+"""Tasks of the worker process that corrects jobs. It keeps a `Session` for each of the jobs that were corrected last.
+
+The record of a job says which corrections it has. Each task first makes the session agree with it, so that nothing is
+lost with the process, and then takes one short step, so that the next click never waits for long.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, TypeVar
+
+from isomer.media import Frame
+from isomer.media.frame import read_frames
+from isomer.objects.corrections import Correction
+from isomer.options import VideoOptions
+from isomer.pipeline import identify_objects
+from isomer.results import Results
+from isomer.results.job import job_results
+from isomer.serve.brush import paint_stroke
+from isomer.serve.options import Limits
+from isomer.serve.preview import encode_picture, preview_size, render_preview
+from isomer.serve.source import open_upload, shorten_paths
+from isomer.serve.worker_process import Report
+from isomer.tracking.session import Session
+
+_T = TypeVar("_T")
+
+MAX_SESSIONS = 4
+"""Maximum number of open sessions, which limits memory and temporary files."""
+_STEP_SECONDS = 0.05  # after which a step ends with its next frame
+
+OpenSession = Callable[[Any, Results, VideoOptions], Session]
+"""Function that opens a session on frames and their results."""
+
+
+@dataclass(frozen=True)
+class EditedJob:
+    """What the tasks need of a job."""
+
+    folder: Path
+    corrections: Sequence[dict[str, Any]]  # as in its record
+    options: VideoOptions
+    limits: Limits
+    open_session: OpenSession
+
+
+class _Editing:
+    """A session, and its work that goes on in the next step."""
+
+    def __init__(self, job: EditedJob) -> None:
+        frames = open_upload(job.folder, job.limits)
+        self.session = job.open_session(frames, Results.open(job_results(job.folder)), job.options)
+        self.tracking: Iterator[int] | None = None
+        self.preparing: tuple[int, Iterator[None]] | None = None
+
+    def follow(self, corrections: Sequence[Correction]) -> None:
+        """Undo, redo and add corrections until the session has these."""
+        session, results = self.session, self.session.results
+        requested = [correction.to_dict() for correction in corrections]
+        while (present := [correction.to_dict() for correction in results.corrections]) != requested:
+            self.tracking = self.preparing = None
+            undone = results.undone[0].correction if results.undone else None
+            if present != requested[: len(present)]:
+                session.undo()
+            elif undone and undone.to_dict() == requested[len(present)]:
+                session.redo()
+            else:
+                session.add(corrections[len(present)])
+                assert results.corrections[len(present) :] == [corrections[len(present)]], "or this would not end"
+
+
+_editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that was used last is the last
+
+
+def apply(job: EditedJob, report: Report) -> None:
+    """Bring the corrections of a finished job into the frames that they were made on."""
+    _run(job, lambda _: None)
+
+
+def track(job: EditedJob, report: Report) -> tuple[list[int], int | None]:
+    """Track the corrections through some more frames; return these, and how many are left, None at the end."""
+
+    def step(editing: _Editing) -> tuple[list[int], int | None]:
+        editing.tracking = editing.tracking or editing.session.track()
+        positions, end = [], time.monotonic() + _STEP_SECONDS
+        for position in editing.tracking:
+            positions.append(position)
+            if time.monotonic() >= end:
+                return positions, editing.session.pending
+        editing.tracking = None
+        return positions, None
+
+    return _run(job, step)
+
+
+def prepare(job: EditedJob, position: int, report: Report) -> bool:
+    """Compute the features of one more frame near a position; return whether there may be more."""
+
+    def step(editing: _Editing) -> bool:
+        if editing.preparing is None or editing.preparing[0] != position:
+            editing.preparing = position, editing.session.prepare(position)
+        return any(True for _ in editing.preparing[1])
+
+    return _run(job, step)
+
+
+def paint(job: EditedJob, correction: dict[str, Any], report: Report) -> dict[str, Any]:
+    """Return a correction with a stroke of the brush as one with the whole mask of the painted object."""
+    size = preview_size(open_upload(job.folder, job.limits))
+    if Results.open(job_results(job.folder)).has_objects:
+        return _run(job, lambda editing: paint_stroke(correction, editing.session.results, correction["frame"], size))
+    with _correct_alone(job, correction["frame"])[1] as results:
+        painted = paint_stroke(correction, results, 0, size)
+    return {key: value for key, value in painted.items() if key != "number"}  # the job will have other IDs
+
+
+def render_provisionally(job: EditedJob, position: int, report: Report) -> bytes:
+    """Return the picture of a corrected frame of a running job, JPEG."""
+    frame, results = _correct_alone(job, position)
+    source = open_upload(job.folder, job.limits)
+    with results:
+        return encode_picture(render_preview(frame, source, results.main_maps[0], VideoOptions.edges), source)
+
+
+def close(folder: Path, report: Report | None = None) -> None:
+    """Close the session of a job, if it has one."""
+    if editing := _editings.pop(folder, None):
+        editing.session.close()
+
+
+def _run(job: EditedJob, step: Callable[[_Editing], _T]) -> _T:
+    """Take a step in the session of a job; after an error the next one begins with what is on disk."""
+    with shorten_paths(job.folder):
+        editing = _editings[job.folder] = _editings.pop(job.folder, None) or _Editing(job)
+        if len(_editings) > MAX_SESSIONS:
+            close(next(iter(_editings)))
+        try:
+            editing.follow([Correction.from_dict(correction) for correction in job.corrections])
+            return step(editing)
+        except BaseException:
+            close(job.folder)
+            raise
+
+
+def _correct_alone(job: EditedJob, position: int) -> tuple[Frame, Results]:
+    """Return a frame of a running job, and temporary results of only this frame with its corrections."""
+    with shorten_paths(job.folder):
+        [frame] = read_frames(open_upload(job.folder, job.limits), position, position + 1)
+        growing, results = Results.open(job_results(job.folder)), Results(threshold=job.options.threshold)
+        results.append(growing.frame_times[position], growing.maps[position], growing.main_maps[position])
+        identify_objects([frame], results)
+        with job.open_session([frame], results, job.options) as session:
+            for correction in job.corrections:
+                if correction["frame"] == position:
+                    session.add(Correction.from_dict(correction))
+        return frame, results

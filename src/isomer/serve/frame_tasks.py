@@ -1,0 +1,64 @@
+"""Tasks that return single pictures of a finished job, too quickly to be stored or to wait for a download."""
+
+from __future__ import annotations
+
+import base64
+import warnings
+from pathlib import Path
+from typing import Any
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.media import OUTPUT_FORMATS, RenderOptions
+from isomer.media.frame import read_frames
+from isomer.media.images.files import encode_image
+from isomer.options import VideoOptions
+from isomer.pipeline import read_results, select_maps
+from isomer.results import Results
+from isomer.results.job import job_results
+from isomer.serve.options import Limits
+from isomer.serve.preview import encode_picture, open_preview, render_preview
+from isomer.serve.source import open_upload, read_crop, shorten_paths
+from isomer.serve.worker_process import Report
+
+_THUMBNAIL_HEIGHT = 72  # pixels
+
+
+def render_picture(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:
+    """Return a picture of the preview with the masks as they are now, JPEG."""
+    with shorten_paths(folder):
+        source, values = open_upload(folder, limits), select_maps(Results.open(job_results(folder)), options)[position]
+        [frame] = open_preview(folder).frames({position})
+        return encode_picture(render_preview(frame, source, values, options.edges), source)
+
+
+def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:
+    """Return a frame as in the output format `cutouts`, PNG."""
+    results = Results.open(job_results(folder))
+    first = max(position - (options.edges == "matte"), results.shot_at(position).start)  # a matte needs the one before
+    with shorten_paths(folder), Results() as excerpt, warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # that this frame is empty
+        source, maps = open_upload(folder, limits), select_maps(results, options)
+        for other in range(first, position + 1):
+            excerpt.append(results.frame_times[other], maps[other])
+        edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
+        *_, frame = read_results(read_frames(source, first, position + 1), excerpt, edges)
+        return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))
+
+
+def render_thumbnails(folder: Path, limits: Limits, count: int, report: Report) -> list[dict[str, Any]]:
+    """Return small images of evenly spaced frames, as `isomer.serve.result_routes.Thumbnail`."""
+    preview, thumbnails = open_preview(folder), []
+    for frame in preview.frames({(2 * number + 1) * len(preview) // (2 * count) for number in range(count)}):
+        height, width = frame.image.shape[:2]
+        size = max(1, round(width * _THUMBNAIL_HEIGHT / height)), _THUMBNAIL_HEIGHT
+        image = np.asarray(cv2.resize(frame.image, size, interpolation=cv2.INTER_AREA), np.uint8)
+        thumbnails.append({"frame": frame.index, "image": to_data_url(image)})
+    return thumbnails
+
+
+def to_data_url(image: NDArray[np.uint8]) -> str:
+    """Return an RGB image as the URL of a JPEG."""
+    return f"data:image/jpeg;base64,{base64.b64encode(encode_image(image, '.jpg')).decode()}"

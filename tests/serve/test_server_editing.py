@@ -1,0 +1,176 @@
+"""Working on a job as the page does: while it runs, while a correction spreads, with a brush, on its timeline."""
+
+from __future__ import annotations
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+import stand_ins
+from serving import Start, TestClient, encode_images, gray, masks, submit, two_squares, unzip, wait
+
+from isomer.serve.doubt import choose_marks
+
+CLICK = {"frame": 4, "remove": [[0.37, 0.5]]}  # on the square of `clip`
+
+
+def has_object(client: TestClient, address: str, frame: int, **params: object) -> bool:
+    response = client.get(f"{address}/preview/{frame}", params=params)
+    assert response.status_code == 200, response.text
+    return bool((np.split(gray(response.content), 2)[1][..., 0] > 127).sum() > 50)
+
+
+def wait_until_reached(client: TestClient, address: str, reached: list[list[int]]) -> dict[str, Any]:
+    while (spread := client.get(f"{address}/corrections/progress").json())["reached"] != reached:
+        assert (spread["error"], spread["is_complete"]) == (None, False)
+        time.sleep(0.02)
+    return spread
+
+
+@pytest.fixture
+def erasing(start: Start, clip: Path) -> tuple[TestClient, dict[str, Any], str]:
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    job = wait(client, submit(client, clip))
+    return client, job, f"/v1/jobs/{job['id']}"
+
+
+def test_a_click_answers_at_once_and_then_spreads_outward(erasing, tmp_path: Path) -> None:
+    client, job, address = erasing
+    client.post(f"{address}/corrections", json=CLICK)
+    assert not has_object(client, address, 4)
+    assert 0 < wait_until_reached(client, address, [[3, 5]])["progress"] < 1
+    assert (has_object(client, address, 5), has_object(client, address, 9, wait=False)) == (False, True)
+    stand_ins.release(tmp_path / "jobs")
+    assert not has_object(client, address, 9)
+    assert not masks(client, job).any()
+    spread = client.get(f"{address}/corrections/progress").json()
+    assert spread == {"is_complete": True, "progress": 1, "reached": [[0, 9]], "error": None}
+
+
+def test_a_new_click_interrupts_the_one_before(erasing) -> None:
+    client, _, address = erasing
+    client.post(f"{address}/corrections", json=CLICK)
+    wait_until_reached(client, address, [[3, 5]])
+    with ThreadPoolExecutor(1) as pool:
+        preview = pool.submit(client.get, f"{address}/preview?interruptible=true")
+        while not preview.done():  # a click that comes before the request does not interrupt it
+            client.post(f"{address}/corrections", json=CLICK | {"frame": 8})
+            wait_until_reached(client, address, [[7, 9]])
+            client.delete(f"{address}/corrections/last")
+    assert preview.result().status_code == 204
+
+
+def test_undo_and_redo_restore_the_masks_also_after_a_restart(erasing, start: Start, tmp_path: Path) -> None:
+    client, job, address = erasing
+    before = masks(client, job)
+    client.post(f"{address}/corrections", json=CLICK)
+    assert client.post(f"{address}/corrections/redo").status_code == 409
+    assert client.delete(f"{address}/corrections/last").json()["undone"] == [CLICK]
+    np.testing.assert_array_equal(masks(client, job), before)
+    client.__exit__(None, None, None)
+    stand_ins.release(tmp_path / "jobs")
+    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    redone = client.post(f"{address}/corrections/redo").json()
+    assert (redone["corrections"], redone["undone"]) == ([CLICK], [])
+    assert before.any() > masks(client, job).any()
+    client.delete(f"{address}/corrections/last")
+    assert client.post(f"{address}/corrections", json=CLICK | {"frame": 1}).json()["undone"] == []
+
+
+def test_a_correction_that_the_session_refuses_is_not_stored(erasing) -> None:
+    client, job, address = erasing
+    response = client.post(f"{address}/corrections", json=CLICK | {"number": 99})
+    assert (response.status_code, response.json()["detail"]) == (422, "number=99: no such object")
+    assert client.get(address).json()["corrections"] == []
+    assert masks(client, job).any()
+
+
+def test_a_job_that_is_removed_while_a_correction_spreads_leaves_no_file(erasing, tmp_path: Path) -> None:
+    client, job, address = erasing
+    client.post(f"{address}/corrections", json=CLICK)
+    assert client.delete(address).status_code == 204
+    stand_ins.release(tmp_path / "jobs")
+    client.__exit__(None, None, None)
+    assert not (tmp_path / "jobs" / job["id"]).exists()
+
+
+def test_features_are_prepared_on_request(erasing, tmp_path: Path) -> None:
+    client, job, address = erasing
+    assert client.post(f"{address}/corrections/prepare?frame=10").status_code == 422
+    assert client.post(f"{address}/corrections/prepare?frame=6").status_code == 202
+    while not (tmp_path / "jobs" / job["id"] / "prepared-7").exists():
+        time.sleep(0.02)
+
+
+def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip: Path, tmp_path: Path) -> None:
+    client = start(stand_ins.held)
+    job = submit(client, clip)
+    assert (job["width"], job["fps"], job["frames_total"]) == (96, 25, 10)
+    address = f"/v1/jobs/{job['id']}"
+    while (job := client.get(address).json())["frames_done"] < 5:
+        assert job["error"] is None
+        time.sleep(0.02)
+    assert (job["state"], job["progress"]) == ("running", 0.5)
+    assert client.get(f"{address}/preview/5").status_code == 409
+    assert has_object(client, address, 4)
+    assert client.post(f"{address}/corrections", json=CLICK).status_code == 201
+    assert (has_object(client, address, 4), has_object(client, address, 3)) == (False, True)
+    stand_ins.release(tmp_path / "jobs")
+    assert wait(client, job)["progress"] == 1
+    assert not masks(client, job)[3:6].any()
+    assert not list((tmp_path / "jobs").rglob("*.jpg"))
+
+
+def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Path) -> None:
+    client = start(stand_ins.segment_bright)
+    job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
+    address, expected = f"/v1/jobs/{job['id']}/corrections", masks(client, job, edges="map")[0] > 0
+    rows, columns = np.indices(expected.shape)
+    is_sure = np.ones_like(expected)
+    for x, y, erase in ((36, 84, False), (150, 30, True)):  # below the left square, in the right one
+        brush = {"points": [[x / 191, y / 127]], "radius": 6 / 128, "erase": erase}
+        listed = client.post(address, json={"frame": 0, "brush": brush}).json()["corrections"][-1]
+        assert (listed["number"], listed["mask"]["size"]) == (1 + erase, [128, 192])
+        distance = np.hypot(columns - x, rows - y)
+        expected[distance <= 6], is_sure[abs(distance - 6) < 1.5] = not erase, False
+    np.testing.assert_array_equal((masks(client, job, edges="map")[0] > 0)[is_sure], expected[is_sure])
+    response = client.post(address, json={"frame": 0, "brush": brush | {"points": [[0.5, 0.95]]}})
+    assert response.json()["detail"] == "brush: touches no object; erase on one"
+
+
+def test_bystanders_are_listed_and_shown_on_request(start: Start, tmp_path: Path) -> None:
+    client = start(stand_ins.with_bystanders)
+    job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(6))))
+    objects = client.get(f"/v1/jobs/{job['id']}/objects").json()["objects"]
+    assert [(obj["number"], obj["is_shown"]) for obj in objects] == [(1, True), (2, False)]
+    assert (masks(client, job)[0, 40, 150], masks(client, job, keep=[1, 2])[0, 40, 150]) == (0, 255)
+
+
+def test_the_timeline_has_thumbnails_and_marks_the_frame_that_differs(start: Start, tmp_path: Path) -> None:
+    images = two_squares(12)
+    images[7][60:80, :100] = 60  # half of a square is missing
+    client = start(stand_ins.segment_bright)
+    address = f"/v1/jobs/{wait(client, submit(client, encode_images(tmp_path / 'two.mp4', images)))['id']}"
+    timeline = client.get(f"{address}/timeline").json()
+    assert (timeline["cuts"], len(timeline["doubt"]), timeline["doubtful"]) == ([], 12, [7])
+    for count, frames in ((3, [2, 6, 10]), (100, list(range(12)))):
+        thumbnails = client.get(f"{address}/thumbnails?count={count}").json()["thumbnails"]
+        assert [thumbnail["frame"] for thumbnail in thumbnails] == frames
+
+
+def test_marks_are_apart_and_leave_out_corrected_frames() -> None:
+    doubt = [0.0] * 240
+    doubt[50:53], doubt[100], doubt[200] = [0.7, 0.9, 0.8], 0.3, 0.5
+    assert (choose_marks(doubt), choose_marks(doubt, corrected={199})) == ([51, 200, 100], [51, 100])
+
+
+@pytest.mark.parametrize("params", [{"edges": "matte"}, {"feather": 2, "keep": [1]}])
+def test_one_cutout_is_that_of_the_download(erasing, params: dict[str, Any]) -> None:
+    client, _, address = erasing
+    files = unzip(client.get(f"{address}/results/cutouts", params=params).content)
+    for frame in (0, 6):
+        image = gray(client.get(f"{address}/cutout/{frame}", params=params).content)
+        np.testing.assert_array_equal(image, gray(files[f"{frame:05d}.png"]))
