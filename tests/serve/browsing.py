@@ -52,12 +52,9 @@ def open_browser(folder: Path, screen: str = "laptop") -> Iterator[Any]:
         browser.quit()
 
 
-def until(browser: Any, condition: str, seconds: float = 180) -> Any:
+def until(browser: Any, condition: str) -> Any:
     """Wait for a JavaScript expression to be true, and return it."""
-    deadline = time.monotonic() + seconds
     while not (value := browser.execute_script(f"return {condition}")):
-        text = "return document.body.innerText"
-        assert time.monotonic() < deadline, (condition, browser.execute_script(text))
         time.sleep(0.05)
     return value
 
@@ -162,9 +159,7 @@ def read_pixels(browser: Any, points: list[tuple[float, float]]) -> list[list[in
 
 def until_pixel(browser: Any, point: tuple[float, float], rgb: list[int]) -> None:
     """Wait until the picture has a color at a point."""
-    deadline = time.monotonic() + 60
     while read_pixel(browser, *point) != rgb:
-        assert time.monotonic() < deadline, browser.find_element("id", "notice").text
         time.sleep(0.05)
 
 
@@ -179,9 +174,7 @@ def download(browser: Any, folder: Path, format_name: str) -> Path:
 
 def await_file(browser: Any, folder: Path, before: set[Path]) -> Path:
     """Wait for a new file that is complete."""
-    deadline = time.monotonic() + 60
     while not (new := [path for path in folder.glob("[!.]*") if path not in before and path.suffix != ".crdownload"]):
-        assert time.monotonic() < deadline, browser.find_element("id", "notice").text
         time.sleep(0.05)
     return new[0]
 

@@ -165,15 +165,8 @@ def release(jobs: Path) -> None:
     (jobs / "released").touch()
 
 
-def slow(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
-    """Segment the bright pixels, 3 s after reporting the first frame."""
-    report(1, 10)
-    time.sleep(3)
-    return segment_bright(folder, options, limits, report)
-
-
-def checking_slowly(folder: Path, limits: Limits, report: Report) -> None:
-    time.sleep(3)
+def checking_when_released(folder: Path, limits: Limits, report: Report) -> None:
+    hold(folder)
 
 
 def writing_when_released(

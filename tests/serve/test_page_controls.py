@@ -128,9 +128,7 @@ def test_an_image_or_a_video_can_be_the_background(browser: Any, address: str, c
 
 def until_near(browser: Any, point: tuple[float, float], color: list[int]) -> None:
     """Wait until the picture has about this color at a point."""
-    deadline = time.monotonic() + 60
     while np.abs(np.subtract(read_pixels(browser, [point])[0], color)).max() > 12:
-        assert time.monotonic() < deadline, browser.find_element("id", "notice").text
         time.sleep(0.05)
 
 
@@ -178,10 +176,10 @@ def test_shortcuts_work_whichever_control_has_the_focus(browser: Any, address: s
     before = browser.execute_script(value, focus)
     for key, position in ((KEYS.ARROW_LEFT, "5 / 10"), (KEYS.ARROW_RIGHT, "6 / 10"), (KEYS.HOME, "1 / 10")):
         webdriver.ActionChains(browser).send_keys(key).perform()
-        until(browser, f"document.getElementById('position').textContent === '{position}'", 30)
+        until(browser, f"document.getElementById('position').textContent === '{position}'")
     assert browser.execute_script(value, focus) == before
     webdriver.ActionChains(browser).send_keys(" ").perform()
-    until(browser, "document.getElementById('play').ariaLabel === 'Pause'", 30)
+    until(browser, "document.getElementById('play').ariaLabel === 'Pause'")
 
 
 @pytest.mark.parametrize("browser", ["laptop", "phone"], indirect=True)

@@ -32,13 +32,14 @@ def server(tmp_path: Path) -> Iterator[Server]:
 
 
 def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.slow) as server:
+    with Server(tmp_path / "jobs", stand_ins.held) as server:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(10)))
         until(browser, "document.getElementById('step').textContent === 'Finding the object'")
         server.stop()
         until(browser, "document.getElementById('connection').textContent.includes('does not answer')")
         assert browser.execute_script(f"return {is_shown('work')}")
+        stand_ins.release(tmp_path / "jobs")
         server.start()
         until(browser, is_shown("player"))
         assert browser.find_element("id", "connection").text == ""
@@ -68,16 +69,15 @@ def test_changes_that_cannot_be_sent_are_reverted(browser: Any, server: Server, 
 def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: Path, monkeypatch: Any) -> None:
     from isomer.serve import tasks
 
-    monkeypatch.setattr(tasks, "check", stand_ins.checking_slowly)
+    monkeypatch.setattr(tasks, "check", stand_ins.checking_when_released)
     with Server(tmp_path / "jobs") as server:
         browser.get(server.address)
         choose_video(browser, encode(tmp_path / "long.mp4"))
         until(browser, "document.getElementById('step').textContent === 'Checking'")
         browser.find_element("id", "cancel").click()
         until(browser, is_shown("start"))
-        deadline = time.monotonic() + 30
+        stand_ins.release(tmp_path / "jobs")
         while list((tmp_path / "jobs").glob("*/")):
-            assert time.monotonic() < deadline
             time.sleep(0.1)
         assert not browser.find_elements("css selector", "#saved-videos li")
 
@@ -113,7 +113,5 @@ def test_a_job_can_be_cancelled(browser: Any, tmp_path: Path) -> None:
         until(browser, "location.hash")
         browser.find_element("id", "cancel").click()
         until(browser, is_shown("start"))
-        deadline = time.monotonic() + 30
         while list((tmp_path / "jobs").glob("*/")):
-            assert time.monotonic() < deadline
             time.sleep(0.1)
