@@ -124,5 +124,5 @@ def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
-    for name in ("probability_to_uint8", "probability_from_uint8"):
-        monkeypatch.setattr(f"isomer.segment.segmenter.{name}", lambda values: values)
+    for name in ("segmenter.probability_to_uint8", "key_frames.probability_from_uint8"):
+        monkeypatch.setattr(f"isomer.segment.{name}", lambda values: values)

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
@@ -14,6 +15,7 @@ from isomer.flow.interpolation import interpolate
 from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.segment.network_input import NetworkInput, PreparedFrame
+from isomer.spool import probability_from_uint8
 from isomer.timing import timed_items
 
 
@@ -47,6 +49,26 @@ class Prediction(NamedTuple):
     frame: Frame
     probability: Probability
     flow: Flow | None
+
+
+class FrameMaps(NamedTuple):
+    """Probability maps of a frame times 255, uint8 [h, w] of any size. All outputs are made of these 8 bits.
+
+    Attributes:
+        frame: The frame.
+        values: Map of all objects, if bystanders were requested; otherwise `main_values`.
+        main_values: Map without bystanders.
+        flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
+    """
+
+    frame: Frame
+    values: NDArray[np.uint8]
+    main_values: NDArray[np.uint8]
+    flow: Flow | None
+
+    def to_prediction(self) -> Prediction:
+        """Return `values` as probabilities."""
+        return Prediction(self.frame, probability_from_uint8(self.values), self.flow)
 
 
 def group_by_key_frame(

@@ -9,7 +9,7 @@ from functools import partial
 from itertools import starmap
 from operator import itemgetter
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -37,12 +37,13 @@ from isomer.segment.first_pass import FirstPass
 from isomer.segment.fork_guard import check_process
 from isomer.segment.frames import open_capture, validate_frames
 from isomer.segment.inference import BatchRunner
-from isomer.segment.key_frames import KeyFrame, Prediction, group_by_key_frame, interpolate_frames
+from isomer.segment.key_frames import FrameMaps, KeyFrame, Prediction, group_by_key_frame, interpolate_frames
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
 from isomer.segment.parking import FrameParking, takes_small_frames
 from isomer.segment.smoothing import add_neighbors, smooth
-from isomer.spool import probability_from_uint8, probability_to_uint8
+from isomer.segment.still_frames import settle_maps
+from isomer.spool import probability_to_uint8
 from isomer.timing import timed, timed_items
 
 if TYPE_CHECKING:
@@ -51,26 +52,6 @@ if TYPE_CHECKING:
 
 _Item = TypeVar("_Item")
 _Converted = TypeVar("_Converted")
-
-
-class FrameMaps(NamedTuple):
-    """Probability maps of a frame times 255, uint8 [h, w] of any size. All outputs are made of these 8 bits.
-
-    Attributes:
-        frame: The frame.
-        values: Map of all objects, if bystanders were requested; otherwise `main_values`.
-        main_values: Map without bystanders.
-        flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
-    """
-
-    frame: Frame
-    values: NDArray[np.uint8]
-    main_values: NDArray[np.uint8]
-    flow: Flow | None
-
-    def to_prediction(self) -> Prediction:
-        """Return `values` as probabilities."""
-        return Prediction(self.frame, probability_from_uint8(self.values), self.flow)
 
 
 @document_options(SegmenterOptions)
@@ -235,7 +216,8 @@ class Segmenter:
                 stored = first_pass.redrawn_maps(passes[1], self.runtime) if is_redrawn else first_pass.cleaned_maps()
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
                 maps = map(itemgetter(0, 1), add_neighbors(zip(key_frames, stored, strict=True)))
-            yield from stages.prefetch(starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps)))
+            refined = starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps))
+            yield from stages.prefetch(settle_maps(refined))
 
     @timed("detail")
     def _refine(
