@@ -161,7 +161,8 @@ def test_an_animated_webp_has_the_frames_that_pillow_decodes(tmp_path: Path, opt
         for index, frame in enumerate(frames):
             expected.seek(index)
             rgba = np.asarray(expected.convert("RGBA"), np.float32)
-            assert np.abs(frame.image - rgba[..., :3] * rgba[..., 3:] / 255).max() <= 1
+            assert np.abs(frame.input_alpha - rgba[..., 3]).max() <= 1
+            assert np.abs((frame.image - rgba[..., :3]) * rgba[..., 3:] / 255).max() <= 1
             assert frame.time == pytest.approx((0, 0.04, 0.08, 0.2, 0.24)[index])
     (tmp_path / "cut.webp").write_bytes((tmp_path / "a.webp").read_bytes()[:-8])
     assert len(list(open_frames(tmp_path / "cut.webp"))) == 4

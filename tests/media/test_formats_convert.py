@@ -495,7 +495,8 @@ def test_cvat_of_other_tools_is_read(tmp_path: Path) -> None:
     points = '<points frame="0" points="1,1;2,2" outside="0"/>'
     tracks = f'<track id="0">{box}{outside_box}</track><track id="900">{mask}</track><track id="901">{points}</track>'
     (tmp_path / "c.xml").write_text(cvat(tracks))
-    actual = [frame.labels for frame in open_masks(tmp_path / "c.xml")]
+    with pytest.warns(UserWarning, match="ignores 1 points"):
+        actual = [frame.labels for frame in open_masks(tmp_path / "c.xml")]
     expected = np.zeros((COUNT, HEIGHT, WIDTH), np.uint8)
     expected[:2, 5:15, 10:20] = 1
     for row, column in ((0, 1), (0, 2), (1, 2)):

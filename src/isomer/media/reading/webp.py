@@ -31,7 +31,7 @@ class _Picture(NamedTuple):
 
 
 class WebPSource:
-    """The frames of an animated WebP, on black where they are transparent; see `FrameSource`.
+    """The frames of an animated WebP; see `FrameSource`.
 
     Raises:
         InputError: No image is complete, or the frames have more than `max_pixels`; during iteration also: an image is
