@@ -137,7 +137,7 @@ def main() -> None:
     print(f"| **mean** | {' | '.join(f'{value:.1f}' for value in accuracy.mean(0))} |")
     print(f"| **whole** | {' | '.join(map(str, (worst >= WHOLE).sum(0)))} |")
     if np.isfinite(click_seconds).any():
-        print(f"\nLargest loss by a click: {max(-np.diff(accuracy).min(), 0):.1f}.", end=" ")
+        print(f"\nLargest loss by a click: {max(0, -np.diff(accuracy).min()):.1f}.", end=" ")
         print(f"Median seconds: {np.nanmedian(click_seconds):.2f} a click, {np.nanmedian(frame_seconds):.2f} a frame.")
 
 
