@@ -112,6 +112,10 @@ class _RenamedModule:
 
     def exec_module(self, module: ModuleType) -> None:
         module.__spec__ = self._spec  # the import replaced it by that of the old name
+        # From now on `runpy` asks that loader for the code by the old name, which it would refuse.
+        loader: Any = self._spec and self._spec.loader
+        get_code, name = loader.get_code, self._name
+        loader.get_code = lambda _: get_code(name)
 
     def get_code(self, _: str) -> CodeType | None:
         """Return the code of the new module, for `python -m`."""
