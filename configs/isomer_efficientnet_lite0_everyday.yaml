@@ -1,4 +1,4 @@
-# Teaches the default network what people bring: people near the camera, pets and things at rest, portrait frames.
+# Trains the default weights further on what people bring: people near the camera, pets at rest, portrait frames.
 #   python -m isomer.recipes.label_clips data/clips data/video/clips   # look at its sheet, and exclude what is wrong
 #   isomer train configs/isomer_efficientnet_lite0_everyday.yaml data.root=data model.init=before.safetensors
 #   python benchmarks/average.py before.safetensors runs/isomer_efficientnet_lite0_everyday/last.safetensors -o mean.safetensors
@@ -44,12 +44,12 @@ data:
   drop_appearance: 0.02
   workers: 0
 optimizer:
-  steps: 2000
+  steps: 20000
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
   learning_rate: 3e-4
   encoder_learning_rate: 1e-4
   warmup: 30
   schedule: trapezoid
-  decay: 100
+  decay: 2000
 loss:
   boundary: 1.0
