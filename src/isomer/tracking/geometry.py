@@ -64,7 +64,7 @@ def subtract(mask: Mask, other: Mask) -> Mask:
         return rest
     width = max(_FRINGE * np.count_nonzero(other) ** 0.5, 2)
     core = rest & (distance_to(other) > width)
-    return rest & (distance_to(core) <= width + 1) if core.any() else core
+    return np.asarray(rest & (distance_to(core) <= width + 1) if core.any() else core, bool)
 
 
 def contact(mask: Mask, other: Mask) -> float:

@@ -6,6 +6,7 @@ import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import starmap
 from numbers import Integral
 from typing import cast
 
@@ -383,8 +384,9 @@ def _to_frame(position: int, item: Frame | NDArray[np.uint8]) -> Frame:
 
 def _create_results(frames: Iterable[Frame] | Iterable[NDArray[np.uint8]]) -> Results:
     """Return temporary results without objects."""
-    results, cuts, shapes = Results(), [], set()
-    for shot, position, frame in split_into_shots(_to_frame(*item) for item in enumerate(frames)):
+    results, shapes = Results(), set()
+    cuts: list[int] = []
+    for shot, position, frame in split_into_shots(starmap(_to_frame, enumerate(frames))):
         shapes.add(frame.image.shape)
         if len(shapes) > 1:
             raise InputError(f"frames[{position}]: of another size than the frames before; pass one size")
