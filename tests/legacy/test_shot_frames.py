@@ -4,9 +4,9 @@ from functools import partial
 
 import numpy as np
 
+from isomer._legacy.corrections import shot_frames
 from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.media import Frame
-from isomer.objects import shot_frames
 from isomer.objects.tracked_object import FrameTime
 
 CUT = 15

@@ -153,9 +153,10 @@ class _Run:
         self._options = configuration.as_dict(SegmenterOptions)
         self._segmenter = Segmenter(**self._options | {"ahead": 0})  # without threads, stages do not slow each other
         values = configuration.preset_values
-        self._backend = create_backend(
-            values.model, configuration.backend, configuration.device, precision=values.precision
-        )
+        backend = configuration.backend
+        if isinstance(backend, str):
+            backend = create_backend(values.model, backend, configuration.device, precision=values.precision)
+        self._backend = backend
         size = network_size(*open_frames(video).size, values.size, self._backend.stride)
         parameters = flops = None
         model = values.model

@@ -89,12 +89,13 @@ class Project:
     @classmethod
     def from_dict(cls, content: dict[str, Any]) -> Project:
         """Create a project from the content of its file."""
+        optional: dict[str, Any] = {name: content.get(name) for name in _OPTIONAL}
         options = VideoOptions(
             threshold=float(content["threshold"]),
             stride=int(content["stride"]),
             keep=content["keep"],
             drop=content["drop"],
-            **{name: content.get(name) for name in _OPTIONAL},
+            **optional,
         )
         if len(content["moments"]) < 2:
             raise ValueError('"moments" must have 2 or more entries')

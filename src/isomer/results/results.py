@@ -20,7 +20,7 @@ import weakref
 import zipfile
 import zlib
 from bisect import bisect_right
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -110,6 +110,8 @@ class Results:
         undone: Steps that `redo` can restore, the next one first.
     """
 
+    _release: Callable[[], object]
+
     def __init__(self, folder: Path | None = None, threshold: float = 0.5) -> None:
         self._reset(folder or Path(tempfile.mkdtemp(prefix="isomer-")), threshold)
         if folder is None:
@@ -126,7 +128,7 @@ class Results:
         self.steps: list[Step] = []
         self.undone: list[Step] = []
         self._root = root
-        self._release: Any = lambda: None
+        self._release = lambda: None
         self._is_described = True  # whether the objects of the last step agree with its labels
 
     @classmethod

@@ -134,7 +134,8 @@ def close(folder: Path, report: Report | None = None) -> None:
 def _run(job: EditedJob, step: Callable[[_Editing], _T]) -> _T:
     """Take a step in the session of a job; after an error the next one begins with what is on disk."""
     with shorten_paths(job.folder):
-        editing = _editings[job.folder] = _editings.pop(job.folder, None) or _Editing(job)
+        editing = _editings.pop(job.folder) if job.folder in _editings else _Editing(job)
+        _editings[job.folder] = editing  # last, as the one used most recently
         if len(_editings) > MAX_SESSIONS:
             close(next(iter(_editings)))
         try:

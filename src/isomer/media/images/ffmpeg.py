@@ -56,11 +56,11 @@ def _to_light(picture: VideoFrame) -> NDArray[np.float32]:
     """Return a frame of planar floats as RGB or RGBA, not premultiplied. FFmpeg's conversions would clip it at 1."""
     dtype = np.dtype(np.float16 if "f16" in picture.format.name else np.float32)
     planes = [
-        np.frombuffer(plane, dtype).reshape(-1, plane.line_size // dtype.itemsize)[: picture.height, : picture.width]
-        for plane in picture.planes
+        np.frombuffer(bytes(plane), dtype).reshape(-1, plane.line_size // dtype.itemsize) for plane in picture.planes
     ]
+    planes = [plane[: picture.height, : picture.width] for plane in planes]
     order = (2, 0, 1, 3)[: len(planes)] if len(planes) > 2 else (0, 0, 0, 1)[: len(planes) + 2]  # GBRA, or gray
-    light = np.nan_to_num(np.dstack([planes[index] for index in order])).astype(np.float32)
+    light: NDArray[np.float32] = np.nan_to_num(np.dstack([planes[index] for index in order])).astype(np.float32)
     if light.shape[2] == 4:
         with np.errstate(over="ignore"):
             light[..., :3] /= np.maximum(light[..., 3:], 1e-6)

@@ -41,7 +41,8 @@ class Tiles:
 
     def take(self, image: NDArray[_Value]) -> NDArray[_Value]:
         """Return the pixels of the tiles in a contiguous image or map [H, W, ...]."""
-        return self._runs(image)[self._starts].view(image.dtype).reshape(-1, self.side**2, *image.shape[2:])
+        pixels: NDArray[_Value] = self._runs(image)[self._starts].view(image.dtype)
+        return pixels.reshape(-1, self.side**2, *image.shape[2:])
 
     def put(self, image: NDArray[Any], values: NDArray[Any]) -> None:
         """Set the pixels of the tiles in a contiguous image or map [H, W, ...]."""
@@ -72,7 +73,8 @@ class Tiles:
         """Return a view with one item per pixel of the image: the bytes of `side` pixels from there on."""
         count = image.shape[0] * image.shape[1]
         size = image.nbytes // count
-        return np.ndarray(count - self.side + 1, f"V{self.side * size}", image.data, strides=(size,))
+        runs: NDArray[np.void] = np.ndarray(count - self.side + 1, f"V{self.side * size}", image.data, strides=(size,))
+        return runs
 
 
 def find_tiles(mask: NDArray[np.uint8], side: int) -> Iterator[Tiles]:

@@ -31,7 +31,7 @@ _EMPTY_MPEG4 = 8  # bytes of a packet of MPEG-4 that repeats a frame, for which 
 class EntryPoint(NamedTuple):
     """A frame from which on a video can be decoded."""
 
-    index: int
+    frame_index: int
     stamp: int  # presentation time stamp
     packet_count: int  # number of packets before it
     earlier_stamps: list[int]  # time stamps of the first frame and of the last few before this one

@@ -143,7 +143,7 @@ class VideoSource:
         to_rgb = RGBConverter(*self._decoded_size, alpha=self._alpha or self.has_alpha)
         timestamps = FrameTimestamps(self._time_base, self.fps)
         timestamps.skip(entry.earlier_stamps if entry else ())
-        count = entry.index if entry else 0
+        count = entry.frame_index if entry else 0
         damaged_at: int | None = None
         last: tuple[VideoFrame, float, float] | None = None  # waits for the time of the next frame, which is its end
         has_started = False

@@ -50,7 +50,7 @@ def place_over(image: Pixels, alpha: NDArray[np.uint8], background: Pixels) -> P
     for tiles, opacity, colors in _estimate_colors(image, alpha, is_soft):
         blend = opacity * colors + (1 - opacity) * _to_planes(tiles.take(background))
         tiles.put(result, _to_pixels(list(blend), image.dtype))
-    return result
+    return np.asarray(result, image.dtype)
 
 
 def _estimate_colors(
@@ -75,13 +75,13 @@ def _estimate_colors(
 
 def _share(opacity: Planes) -> Planes:
     """Return the part of a blend's error by which a side with this alpha changes, so that both change least."""
-    return opacity / (np.square(opacity) + np.square(1 - opacity))
+    return np.asarray(opacity / (np.square(opacity) + np.square(1 - opacity)), np.float32)
 
 
 def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> list[Planes]:
     """Return smooth colors of the object and of the background in each cell, float32 [h, w, 4]: RGB and 1."""
     colors = cv2.cvtColor(image.astype(np.float32), cv2.COLOR_RGB2RGBA)  # with a channel of ones, which sums weights
-    sides = [_normalize(_spread(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, ~alpha)]
+    sides = [_normalize(_spread(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, cv2.bitwise_not(alpha))]
     opacity = alpha / np.float32(255)
     error = colors - sides[1] - _weigh(sides[0] - sides[1], opacity)
     for index, weight in enumerate((opacity, 1 - opacity)):

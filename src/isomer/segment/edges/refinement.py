@@ -97,7 +97,7 @@ class EdgeRefiner:
 
     def matte(self) -> NDArray[np.uint8]:
         """Return alpha, uint8 [H, W]; it is 0 or 255 where the probability map is certain."""
-        mask = (self._probability >= 0.5).view(np.uint8) * np.uint8(255)
+        mask: NDArray[np.uint8] = (self._probability >= 0.5).view(np.uint8) * np.uint8(255)
         unknown = self._find_unknown(_MATTE)
         if unknown is None:
             return mask
@@ -113,7 +113,7 @@ class EdgeRefiner:
 
     def _tile_side(self, unknown: UnknownRegion) -> int:
         """Return a side that is small enough to follow the grid, because tiles interpolate between their corners."""
-        return min(math.ceil(_TILE * unknown.cell_size), *self._probability.shape)
+        return int(min(math.ceil(_TILE * unknown.cell_size), *self._probability.shape))
 
     def _estimate_alpha(
         self, unknown: UnknownRegion, settings: _Settings, batches: Iterable[Tiles]
@@ -174,7 +174,7 @@ def _keep_soft_edges(alpha: NDArray[np.uint8], side: int, cell_size: int) -> NDA
     """
     lowest, highest = ~max_pool(~alpha, side), max_pool(alpha, side)
     is_opaque, is_clear = lowest >= _OPAQUE, lowest <= _CLEAR  # a speck fills no tile, and is no object
-    excess = np.dstack(
+    excess: NDArray[np.float32] = np.dstack(
         [
             cv2.distanceTransform((~is_near).view(np.uint8), cv2.DIST_L2, 3).clip(0, 1e3) - reach * cell_size / side
             for is_near, reach in ((is_opaque, _OPAQUE_REACH), (is_clear, _CLEAR_REACH))
@@ -182,7 +182,7 @@ def _keep_soft_edges(alpha: NDArray[np.uint8], side: int, cell_size: int) -> NDA
     )
     is_far = cv2.dilate(np.maximum(excess[..., 0], excess[..., 1]), _NEIGHBORS) > 0
     window = slice(0, side * lowest.shape[0]), slice(0, side * lowest.shape[1])
-    result = alpha.copy()
+    result: NDArray[np.uint8] = alpha.copy()
     for tiles in select_tiles(is_far & (lowest < 255) & (highest > 0), side, alpha.shape):
         near_opaque, near_clear = tiles.sample(excess, window) <= 0
         values = tiles.take(alpha)

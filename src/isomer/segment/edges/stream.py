@@ -91,7 +91,7 @@ class MatteSmoother:
             difference = cv2.absdiff(tiles.take(gray), previous_gray).astype(np.float32) @ _local_means(side)
             weight = _MAX_WEIGHT * np.exp(-np.square(difference.clip(0, 5 * _DIFFERENCE) / _DIFFERENCE))
             tiles.put(result, (tiles.take(alpha) + weight * previous_alpha) / (1 + weight) + 0.5)
-        return result
+        return np.asarray(result, np.uint8)
 
 
 def _find_changes(alpha: NDArray[np.uint8], previous: NDArray[np.uint8], flow: Flow, side: int) -> NDArray[np.bool_]:
