@@ -23,6 +23,9 @@ from isomer.model.checkpoint import save_model
 from isomer.model.network import Isomer
 from isomer.model.zoo import model_card
 
+# An untrained network may find nothing.
+pytestmark = pytest.mark.filterwarnings("ignore:.*no object found:UserWarning")
+
 
 class Result(NamedTuple):
     code: int

@@ -24,6 +24,7 @@ BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.
 
 
 @pytest.mark.parametrize("model", BUNDLED_MODELS)
+@pytest.mark.usefixtures("unrounded")
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
     pytest.importorskip("torch")
     frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 8)

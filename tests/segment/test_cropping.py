@@ -21,6 +21,7 @@ def segmenter(weights: Path, **options: object) -> Segmenter:
     return Segmenter(weights, size=96, backend="torch", device="cpu", **options)  # type: ignore[arg-type]
 
 
+@pytest.mark.usefixtures("unrounded")
 @pytest.mark.parametrize(("edges", "passes"), [("map", 1), ("refined", 1), ("refined", 2)])
 def test_crop_gives_the_result_of_the_cropped_video(
     images: list[NDArray[np.uint8]], weights: Path, edges: str, passes: int

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import tempfile
+import warnings
 from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
@@ -158,7 +159,10 @@ def _load_openvino(path: Path) -> _Runner:
 
 
 def _write_torch(graph: Graph, path: Path) -> None:
-    torch.export.save(to_exported_program(graph), path)
+    with warnings.catch_warnings():
+        # PyTorch takes weights with channels last for incomplete ones; the file is checked afterwards.
+        warnings.filterwarnings("ignore", "No complete tensor found")
+        torch.export.save(to_exported_program(graph), path)
 
 
 def _load_torch(path: Path) -> _Runner:
