@@ -150,7 +150,7 @@ def test_error_in_any_stage_is_raised_unchanged(network: Isomer, images: list[Im
         ({"flow": "farneback"}, "flow=farneback: must be dis or raft"),
         ({"backend": "tensorrt"}, "backend=tensorrt: must be auto, openvino, onnx or torch"),
         ({"device": "cuda:99", "backend": "torch"}, "device=cuda:99: not available here"),
-        ({"device": "cuda", "backend": "openvino"}, "device=cuda: openvino runs on the CPU"),
+        ({"device": "cuda", "backend": "openvino"}, "device=cuda: not available in openvino here"),
         ({"model": "isomer_resnet"}, "isomer_resnet: unknown model"),
         ({"model": "missing.safetensors"}, "missing.safetensors: cannot be read"),
     ],
