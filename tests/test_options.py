@@ -105,7 +105,7 @@ INVALID_VALUES = {
     "keep": {
         "him": "must be an object ID, a point such as 0.42,0.55@3.2s, largest, longest, center or all",
         "256": "object IDs must be 1 to 255",
-        "0.4,1.5@3s": "x and y of a point must be 0 to 1, fractions of the frame",
+        "0.4,1.5@3s": "x and y of a point must be 0 to 1, fractions of the frame, or whole pixels",
         "0.4,0.5@later": "a time must be seconds such as 3.2s or a frame index such as 80",
     },
     "drop": {"0": "object IDs must be 1 to 255"},
@@ -190,7 +190,7 @@ def test_all_commands_refuse_invalid_values_before_any_work(
     def fail_on_work(*_: object, **__: object) -> None:
         raise AssertionError("the work began")
 
-    for work in ("serve.server.serve", "segment.Segmenter", "cluster.segment_batch", "benchmark.benchmark"):
+    for work in ("serve.server.serve", "segment.Segmenter", "batch.segment_batch", "benchmark.benchmark"):
         monkeypatch.setattr(f"isomer.{work}", fail_on_work)
     monkeypatch.chdir(tmp_path)
     for command in commands_with_option(name):

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from isomer.model.network import Isomer
     from isomer.runtime.backend import Backend
 
-_FlowEstimator = Callable[..., Any]  # `isomer.flow.FlowEstimator`, whose module imports this one
+FlowEstimator = Callable[..., Any]  # `isomer.flow.FlowEstimator`, whose module imports this one
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
 PRECISIONS = ("int8", "float")
@@ -71,7 +71,7 @@ class QualityPreset:
 
     model: str | Path | Isomer = "isomer_efficientnet_lite0"
     size: int = 384
-    flow: str | _FlowEstimator = "dis"
+    flow: str | FlowEstimator = "dis"
     key_interval: int = 6
     views: int = 1
     smoothing: float = 1.0
@@ -135,7 +135,7 @@ class SegmenterOptions(OptionGroup):
     device: str = option(
         "auto", "where networks run: auto, cpu, cuda, cuda:1, mps, gpu, npu, coreml or directml", metavar="D"
     )
-    flow: str | _FlowEstimator | None = option(  # noqa: RUF009
+    flow: str | FlowEstimator | None = option(  # noqa: RUF009
         None,
         "optical flow: dis, or raft for models trained with it (many times slower)",
         kind=str,

@@ -259,11 +259,9 @@ def test_output_settings_survive_a_json_round_trip(sequence_type: type) -> None:
     settings = BatchOptions(
         formats=sequence_type(["masks"]), keep=sequence_type(["1", "largest"]), drop=sequence_type(["2"])
     ).output_settings()
-    assert (
-        json.loads(json.dumps(settings))
-        == settings
-        == json.loads(json.dumps(BatchOptions(**settings).output_settings()))
-    )
+    with pytest.deprecated_call():  # manifests keep the names of their format
+        restored = BatchOptions(**settings).output_settings()
+    assert json.loads(json.dumps(settings)) == settings == json.loads(json.dumps(restored))
 
 
 def test_other_settings_are_refused(manifest: tuple[Manifest, Video]) -> None:
