@@ -107,7 +107,7 @@ def test_the_clicked_frame_changes_before_the_preview_arrives(browser: Any, tmp_
         """)
         click_picture(browser, *ORANGE)
         until_pixel(browser, ORANGE, BLACK)
-        assert browser.find_element("id", "correction-state").text.startswith("Updating…")
+        until(browser, "document.getElementById('correction-state').textContent.startsWith('Updating…')")
         browser.execute_script("answer(new Response(null, { status: 204 }))")  # interrupted, so the page asks again
         until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
         go_to_frame(browser, 14)

@@ -69,8 +69,14 @@ def compile_model(
         derive_folder(cache_folder, (shapes, hardware, settings, usable_cores())),
         lambda folder: core().import_model(BytesIO((folder / _COMPILED).read_bytes()), device, settings),
         lambda: core().compile_model(read(), device, settings),
-        lambda compiled, folder: (folder / _COMPILED).write_bytes(compiled.export_model().getbuffer()),
+        _write_compiled,
     )
+
+
+def _write_compiled(compiled: ov.CompiledModel, folder: Path) -> None:
+    stream = BytesIO()  # without one, versions of OpenVINO return different types
+    compiled.export_model(stream)
+    (folder / _COMPILED).write_bytes(stream.getbuffer())
 
 
 def fold_constants(model: ov.Model) -> ov.Model:

@@ -220,7 +220,8 @@ class VideoWriter(FrameWriter):
     def _convert(self, image: Pixels) -> VideoFrame:
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the pixel format of the encoder."""
         if self._encoding.pixel_format == "yuv420p" and image.dtype == np.uint8 and image.shape[2:] != (4,):
-            return VideoFrame.from_numpy_buffer(to_yuv420(image), "yuv420p")
+            # Not `from_numpy_buffer`: it misplaces the colors unless the height is a multiple of 4.
+            return VideoFrame.from_ndarray(to_yuv420(image), "yuv420p")
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
         rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020
@@ -302,7 +303,7 @@ open_hevc = partial(VideoWriter, encoding=_HEVC)
 
 def open_prores(path: Path, source: Source, transaction: FileTransaction) -> VideoWriter:
     """Open a ProRes 4444 video with straight alpha in QuickTime, for editing, in the color space of the source."""
-    is_common = get_source_color_space(source) in _COMMON_COLOR_SPACES
+    is_common = get_source_color_space(source) in _COMMON_COLOR_SPACES and not get_presentation(source).field_order
     return VideoWriter(path, source, transaction, _PRORES if is_common else replace(_PRORES, codec="prores_ks"))
 
 
