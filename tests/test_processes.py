@@ -46,6 +46,7 @@ from isomer.files import FileTransaction
 from isomer.processes import process_pool
 
 signal.signal(signal.SIGHUP, signal.SIG_DFL)  # nohup ignores it
+signal.signal(signal.SIGINT, signal.default_int_handler)  # as background jobs do this one
 
 def work(folder):
     with FileTransaction() as stage:
