@@ -130,6 +130,8 @@ class VideoWriter(FrameWriter):
     def _open(self, resources: ExitStack) -> None:
         options = _MUXER_OPTIONS | self._encoding.muxer_options
         suffix = self.path.suffix.lower()
+        if suffix in (".mkv", ".webm"):
+            del options["movflags"]  # PyAV 19 warns of options that a file format does not have
         self._container = av.open(str(self._transaction.file(self.path)), "w", container_options=options)
         resources.callback(self._close_after_error)
         if suffix == ".mov" and (timecode := get_timecode(self._source)):
