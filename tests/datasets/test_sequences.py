@@ -169,7 +169,7 @@ def test_flow_of_two_estimators_does_not_mix(tmp_path: Path, capsys: pytest.Capt
 
 def test_prepare_refuses_steps_below_1(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["prepare", str(tmp_path), str(tmp_path / "out"), "--steps", "1", "0"]) == 2
-    assert capsys.readouterr().err.startswith("isomer: --steps: ")
+    assert capsys.readouterr().err.startswith("isomer: --steps 0: must be 1 or more")
 
 
 def test_prepare_reports_unusual_mask_values_and_wrong_sizes(
