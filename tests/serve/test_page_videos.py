@@ -43,7 +43,8 @@ def test_a_reopened_video_keeps_its_settings_and_corrections(browser: Any, addre
     browser.find_element("css selector", "#objects-found button:nth-child(2)").click()
     until_pixel(browser, BLUE, [0, 0, 0])
     until(browser, "document.getElementById('correction-state').textContent === ''")
-    click_picture(browser, 0.1, 0.9)
+    browser.execute_script("document.querySelector('[name=tool][value=remove]').click()")
+    click_picture(browser, 0.1, 0.9)  # on the background, so the masks stay
     until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
     job_address = browser.current_url
 
