@@ -113,3 +113,30 @@ def motion_blur_kernel(rng: np.random.Generator) -> NDArray[np.float32]:
     ends = np.rint((4 + np.stack([-reach, reach])) * 16).astype(int).tolist()
     cv2.line(kernel, tuple(ends[0]), tuple(ends[1]), 1.0, 1, cv2.LINE_8, 4)
     return np.asarray(kernel / kernel.sum(), np.float32)
+
+
+def reflect(
+    rng: np.random.Generator, first: Image, second: Image, mask: NDArray[np.uint8]
+) -> tuple[Image, Image, NDArray[np.uint8]]:
+    """Set two frames into water or on a shiny floor; the mirror image moves like the object but is no part of it.
+
+    Frames without an object, or without room below it, are returned as they are.
+    """
+    height, width = mask.shape
+    rows = np.flatnonzero((mask == 255).any(1))
+    level = int(rows[-1] - rng.uniform(0, 0.35) * (rows[-1] - rows[0])) if len(rows) else height
+    if not 0.2 * height < level < 0.9 * height:
+        return first, second, mask
+    x, depth = np.meshgrid(np.arange(width, dtype=np.float32), np.arange(height - level, dtype=np.float32))
+    strength, ripple, blur = rng.uniform(0.35, 0.9), height * rng.uniform(0.002, 0.025), rng.uniform(0.4, 2.0)
+    color = first[level:].mean((0, 1)) * rng.uniform(0.5, 1.1)
+    nodes = rng.normal(0, ripple, (int(rng.integers(8, 32)), int(rng.integers(4, 16)), 2))
+    frames = []
+    for frame in (first, second):
+        nodes = nodes + rng.normal(0, 0.4 * ripple, nodes.shape)
+        waves = cv2.resize(nodes.astype(np.float32), x.shape[::-1], interpolation=cv2.INTER_CUBIC)
+        lookup = x + waves[..., 0], level - depth + waves[..., 1]
+        mirrored = cv2.remap(frame, *lookup, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REFLECT_101)
+        water = strength * cv2.GaussianBlur(mirrored, (0, 0), blur) + (1 - strength) * color
+        frames.append(np.concatenate([frame[:level], np.clip(water, 0, 255).astype(np.uint8)]))
+    return frames[0], frames[1], np.concatenate([mask[:level], np.zeros_like(mask[level:])])

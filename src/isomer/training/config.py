@@ -82,6 +82,7 @@ class DataConfig(_Section):
     real: Fraction = 0.15  # fraction of samples from real videos
     close: Fraction = 0.0  # fraction of the real samples that are cropped around a point of the object
     still: Fraction = 0.0  # fraction of the synthetic samples that show a whole photograph with its object at rest
+    reflection: Fraction = 0.0  # fraction of samples whose object is mirrored in water, if there is room below it
     max_step: Positive = 1  # largest temporal step between the frames of a real pair
     drop_motion: Fraction = 0.06  # fraction of samples whose flow image shows no motion
     motion_from_frame: Fraction = 0.06  # fraction of samples whose flow image is the frame itself, to learn shapes

@@ -23,7 +23,7 @@ from isomer.media.images.resize import network_size
 from isomer.synthetic.motion import Motion
 from isomer.synthetic.scene import Image
 from isomer.synthetic.scene_sampler import SceneSampler
-from isomer.training.augmentation import degrade, random_crop, random_object_point, warp_flow, warp_image
+from isomer.training.augmentation import degrade, random_crop, random_object_point, reflect, warp_flow, warp_image
 from isomer.training.config import TrainConfig
 
 _STRIDE = 32  # the sides of wide and tall samples are multiples of the encoders' largest stride
@@ -136,6 +136,8 @@ class TrainingSamples(Dataset[_Sample]):
         is_real = bool(self.videos) and rng.random() < self._config.data.real
         create_pair = self._create_real_pair if is_real else self._create_synthetic_pair
         first, second, mask, flow, sources = create_pair(rng, size)
+        if flow is None and _happens(rng, self._config.data.reflection):  # a given flow would lack the mirror image
+            first, second, mask = reflect(rng, first, second, mask)
         first, second = degrade(rng, first, second)
         image = flow_to_image(_flow_estimator().estimate(first, second) if flow is None else flow)
         # For large frames the estimator returns a coarser grid.
