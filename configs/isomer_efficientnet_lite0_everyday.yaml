@@ -38,7 +38,7 @@ data:
   real: 0.66
   close: 0.6
   still: 0.7  # the other scenes have things at rest beside the moving object, so that bystanders stay out
-  reflection: 0.15
+  reflection: 0.25
   max_step: 4
   drop_motion: 0.04
   motion_from_frame: 0.0

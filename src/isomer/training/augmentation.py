@@ -120,11 +120,14 @@ def reflect(
 ) -> tuple[Image, Image, NDArray[np.uint8]]:
     """Set two frames into water or on a shiny floor; the mirror image moves like the object but is no part of it.
 
-    Frames without an object, or without room below it, are returned as they are.
+    Frames without an object, or without room below it, are returned as they are: a person whom the frame cuts reaches
+    down to its border.
     """
     height, width = mask.shape
     rows = np.flatnonzero((mask == 255).any(1))
-    level = int(rows[-1] - rng.uniform(0, 0.35) * (rows[-1] - rows[0])) if len(rows) else height
+    if not len(rows) or rows[-1] == height - 1:
+        return first, second, mask
+    level = int(rows[-1] - rng.uniform(0, 0.35) * (rows[-1] - rows[0]))
     if not 0.2 * height < level < 0.9 * height:
         return first, second, mask
     x, depth = np.meshgrid(np.arange(width, dtype=np.float32), np.arange(height - level, dtype=np.float32))
