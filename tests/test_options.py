@@ -48,7 +48,8 @@ COMMANDS = {
     "benchmark": ([], VIDEO_OPTIONS),
     "live": (
         ["clip.mp4"],
-        {"max_step", "key_interval", "smoothing", "passes", "batch", "ahead", "stride", "audio", "keep", "drop"},
+        {"max_step", "key_interval", "smoothing", "passes", "batch", "ahead", "stride", "audio", "keep", "drop"}
+        | {"names", "commercial"},
     ),
     "serve": ([], REQUEST_OPTIONS),
     "demo": ([], REQUEST_OPTIONS),
@@ -103,7 +104,9 @@ INVALID_VALUES = {
     "feather": {"-1.0": "must be 0 to 100 pixels; the default is 0.0"},
     "stride": {"0": "must be 1 or more; the default is 1"},
     "keep": {
-        "him": "must be an object ID, a point such as 0.42,0.55@3.2s, largest, longest, center or all",
+        "him": "must be an object ID, a point such as 0.42,0.55@3.2s, largest, longest, center or all; "
+        "or a name such as person, which isomer models detr lists",
+        "persen": "no such name (did you mean person?); isomer models detr lists all",
         "256": "object IDs must be 1 to 255",
         "0.4,1.5@3s": "x and y of a point must be 0 to 1, fractions of the frame, or whole pixels",
         "0.4,0.5@later": "a time must be seconds such as 3.2s or a frame index such as 80",

@@ -1,10 +1,13 @@
-"""Parse the selection of objects: by ID, by a point at a time, or by a rule."""
+"""Parse the selection of objects: by name, by ID, by a point at a time, or by a rule."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Literal, get_args
+
+from isomer.object_names import find_name, suggest_names
 
 SelectionRule = Literal["largest", "longest", "center", "all"]
 
@@ -61,12 +64,19 @@ class FramePoint:
         return FramePoint((self.x + 0.5) / width, (self.y + 0.5) / height, self.time)
 
 
-ObjectSelector = int | FramePoint | SelectionRule
-"""Object ID, a point on the object, or a rule."""
+@dataclass(frozen=True)
+class ObjectName:
+    """All objects of a kind."""
+
+    name: str  # a key of `isomer.object_names.CATEGORY_IDS`
+
+
+ObjectSelector = int | FramePoint | ObjectName | SelectionRule
+"""Object ID, a point on the object, a name, or a rule."""
 
 
 def parse_selector(text: str) -> ObjectSelector:
-    """Parse an object ID, a point such as `0.42,0.55@3.2s` or `0.42,0.55@80` (frame 80), or the name of a rule.
+    """Parse a name, an object ID, a point such as `0.42,0.55@3.2s` or `0.42,0.55@80` (frame 80), or a rule.
 
     Raises:
         ValueError: The text is none of these; the message says what is wrong.
@@ -76,12 +86,24 @@ def parse_selector(text: str) -> ObjectSelector:
         return text  # type: ignore[return-value]
     if "@" in text:
         return parse_point(text)
+    if name := find_name(text):
+        return ObjectName(name)
     if not (text.isascii() and text.isdigit()):
+        if nearest := suggest_names(text):
+            raise ValueError(f"no such name (did you mean {' or '.join(nearest)}?); isomer models detr lists all")
         *rules, last = get_args(SelectionRule)
-        raise ValueError(f"must be an object ID, a point such as 0.42,0.55@3.2s, {', '.join(rules)} or {last}")
+        raise ValueError(
+            f"must be an object ID, a point such as 0.42,0.55@3.2s, {', '.join(rules)} or {last}; "
+            "or a name such as person, which isomer models detr lists"
+        )
     if not 1 <= int(text) <= 255:
         raise ValueError("object IDs must be 1 to 255")
     return int(text)
+
+
+def list_names(selectors: Iterable[str | int]) -> set[str]:
+    """Return the names among some selectors."""
+    return {name for selector in selectors if (name := find_name(str(selector)))}
 
 
 def parse_point(text: str) -> FramePoint:

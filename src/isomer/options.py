@@ -12,7 +12,8 @@ from fractions import Fraction
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from isomer.object_selector import parse_selector, parse_time
+from isomer.errors import ArgumentError
+from isomer.object_selector import list_names, parse_selector, parse_time
 from isomer.option_group import OptionGroup, get_options, option
 
 if TYPE_CHECKING:
@@ -88,6 +89,12 @@ QUALITY_PRESETS = {
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
+_OPTIONS_WITH_WEIGHTS = {
+    "model": (None, "a main network"),
+    "detail": (0, "the weights detail"),
+    "passes": (1, "the weights appearance"),
+}
+"""Options that load weights which are not for commercial use, each with its value that loads none."""
 
 
 def _preset_text(name: str) -> str:
@@ -270,7 +277,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     objects: bool = option(False, "track objects separately, each with its own ID; reads the video twice")
     keep: Sequence[str | int] = option(
         (),
-        "keep only these objects: an ID, a point (0.42,0.55@3.2s), largest, longest, center or all",
+        "keep only these objects: a name (dog), an ID, a point (0.42,0.55@3.2s), largest, longest, center or all",
         kind=tuple,
         metavar="OBJECT",
         parse=parse_selector,
@@ -299,8 +306,37 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
         None, "last frame to process: a time (12.5s) or a frame index (300)", kind=str, metavar="T", parse=parse_time
     )
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
+    names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
+    commercial: bool = option(
+        False, "use only weights whose licenses allow commercial use; slower, downloads a detector once"
+    )
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        if not self.commercial:
+            return
+        for name, (value_without, weights) in _OPTIONS_WITH_WEIGHTS.items():
+            if (value := getattr(self, name)) not in (None, value_without):
+                shown = value if isinstance(value, (str, Path, int)) else type(value).__name__
+                raise ArgumentError(name, shown, f"needs {weights}, which commercial=True rules out; leave one out")
+
+    @property
+    def preset_values(self) -> QualityPreset:
+        """Values of the preset options; with `commercial`, those that need no other weights."""
+        values = super().preset_values
+        return replace(values, passes=1, detail=0) if self.commercial else values
+
+    def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
+        """Return the values of the options that another group has too; with `commercial` there is no model."""
+        values = super().as_dict(group)
+        return values | {"model": None} if self.commercial and "model" in values else values
 
     @property
     def needs_tracking(self) -> bool:
         """Whether objects are tracked."""
-        return bool(self.objects or self.keep or self.drop)
+        return bool(self.objects or self.names or self.keep or self.drop)
+
+    @property
+    def uses_detector(self) -> bool:
+        """Whether the detector finds the objects, in place of the main network."""
+        return bool(self.commercial or self.names or list_names([*self.keep, *self.drop]))

@@ -25,7 +25,7 @@ TRAINING = ("train", "torch", "safetensors", "lightning_fabric", "pydantic", "ya
 
 HELP_GROUPS: Mapping[str, Collection[str]] = {
     "Output": ("formats", "start", "end", "stride", "fps", "audio"),
-    "Object": ("crop", "threshold", "objects", "keep", "drop"),
+    "Object": ("crop", "threshold", "objects", "names", "keep", "drop", "commercial"),
     "Edges and background": (
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),
         *("background", "fit", "premultiplied"),
@@ -40,7 +40,7 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
 
 _LIMITS = "Limits"  # title of the limits of a server in the help
 
-_MAIN_OPTIONS = {"formats", "start", "end", "keep", "background", "quality"}
+_MAIN_OPTIONS = {"formats", "start", "end", "keep", "commercial", "background", "quality"}
 """Options of a video in the short help; --help-all has the others too."""
 
 _TEXTS = {
@@ -223,7 +223,8 @@ class Bounded(argparse.Action):
 
 def add_server_options(parser: argparse.ArgumentParser, **limits: int) -> None:
     """Add the options of segmenting on a server, and its limits."""
-    names = {*get_options(SegmenterOptions), "threshold", "objects", "audio"} - {"crop"}  # that of a job, not of all
+    names = {*get_options(SegmenterOptions), "threshold", "objects", "names", "commercial", "audio"}
+    names.remove("crop")  # that of a job, not of all
     add_options(parser, VideoOptions, only=names)
     add_options(parser, Limits, title=_LIMITS, defaults=limits)
 

@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
-    without = (*_REAL_TIME_OPTIONS, "stride", "audio", "keep", "drop")
+    without = (*_REAL_TIME_OPTIONS, "stride", "audio", "names", "keep", "drop", "commercial")
     add_options(
         parser, VideoOptions, without=without, texts={"objects": "track objects separately, each with its own ID"}
     )

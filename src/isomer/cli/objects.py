@@ -29,7 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "-o", dest="out", type=Path, metavar="PROJECT", help="save a project file, such as clip.isomer.json"
     )
     output.add_argument("--sheet", type=Path, metavar="PNG", help="save a contact sheet (PNG)")
-    options = get_options(SegmenterOptions).keys() - {"edges"}
+    options = get_options(SegmenterOptions).keys() - {"edges"} | {"names", "commercial"}
     add_options(parser, VideoOptions, only=(*options, "threshold", "start", "end", "stride", "fps", "max_pixels"))
     add_overwrite_argument(output)
     add_json_argument(output)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from itertools import groupby
 from typing import Any, Protocol
 
@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 
 from isomer.media.images.files import decode_gray, encode_image
 from isomer.media.labels import object_ids, resize_labels
+from isomer.object_names import CATEGORY_IDS
 
 
 @dataclass(frozen=True)
@@ -83,16 +84,20 @@ class TrackedObject:
     best_frame: int  # index of the frame in which the object is the largest, if possible apart from others
     # bounding box in the best frame as (x, y, width, height), fractions of the frame
     box: tuple[float, float, float, float]
+    name: str | None = None  # such as "person", if the detector has found the object; see `isomer.object_names`
 
     def to_dict(self) -> dict[str, Any]:
         """Return the object as in project files, server jobs and JSON summaries; the keys never change."""
-        return {_KEYS.get(name, name): value for name, value in vars(self).items()}
+        return {_KEYS.get(name, name): value for name, value in vars(self).items() if value is not None}
 
     @classmethod
     def from_dict(cls, content: Mapping[str, Any]) -> TrackedObject:
         """Create an object from the result of `to_dict`, also after a conversion to JSON and back."""
         if content["number"] not in range(1, 256):
             raise ValueError('"number" of an object must be 1 to 255')
+        if (name := content.get("name")) is not None and name not in CATEGORY_IDS:
+            raise ValueError('"name" of an object must be one that isomer models detr lists')
+        content = {**content, "name": name}
         values = {field.name: content[_KEYS.get(field.name, field.name)] for field in fields(cls)}
         x, y, width, height = map(float, content["box"])
         spans = tuple((int(first), int(last)) for first, last in content["spans"])
@@ -197,7 +202,7 @@ def update_object(
     best = position_by_index[obj.best_frame]
     if best not in visible:
         best = max(visible, key=lambda position: (changed_areas.get(position, 0), -abs(position - best)))
-    return describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id)
+    return replace(describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id), name=obj.name)
 
 
 def _find_spans(positions: Collection[int]) -> Iterator[tuple[int, int]]:

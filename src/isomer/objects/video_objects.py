@@ -13,7 +13,7 @@ from isomer.errors import ArgumentError
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, LabelMap, SegmentedFrame
 from isomer.media.labels import extend_labels, object_ids, resize_labels
-from isomer.object_selector import FramePoint, FrameReference, parse_selector
+from isomer.object_selector import FramePoint, FrameReference, ObjectName, parse_selector
 from isomer.objects.tracked_object import FrameTime, MapSequence, TrackedObject
 
 _SHORT_SIDE = 256  # short side of label maps in pixels: that of the flow along which objects are tracked
@@ -78,6 +78,8 @@ class VideoObjects:
         selector = parse_selector(text)
         if isinstance(selector, FramePoint):
             return {self._find_at_point(argument, text, selector)}
+        if isinstance(selector, ObjectName):
+            return self._find_by_name(argument, text, selector.name)
         if isinstance(selector, int):
             if selector not in (obj.id for obj in self.objects):
                 raise ArgumentError(argument, text, f"no such object; {_describe_ids(len(self.objects))}")
@@ -89,6 +91,16 @@ class VideoObjects:
         if selector == "longest":
             return {max(self.objects, key=lambda obj: obj.frames).id}
         return {self._find_central()}
+
+    def _find_by_name(self, argument: str, text: str, name: str) -> set[int]:
+        """Return the IDs of the objects of a name; a video may well lack one that is to be dropped."""
+        names = sorted({obj.name for obj in self.objects if obj.name})
+        if name not in names and argument == "keep":
+            remedy = (
+                f"use {', '.join(names)} or a point" if names else "use a point, or list them: isomer objects --names"
+            )
+            raise ArgumentError(argument, text, f"no {name} among the objects; {remedy}")
+        return {obj.id for obj in self.objects if obj.name == name}
 
     def _find_at_point(self, argument: str, text: str, point: FramePoint) -> int:
         try:

@@ -91,6 +91,8 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     start: str | int | None = VideoOptions.start,
     end: str | int | None = VideoOptions.end,
     fps: str | float | None = VideoOptions.fps,
+    names: bool = VideoOptions.names,
+    commercial: bool = VideoOptions.commercial,
     at: str | tuple[float, float, int | float | str] | None = None,
     progress: bool = False,
 ) -> Summary:
@@ -109,7 +111,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
         InputError: The video, the output or an option is invalid; no output is written.
     """
     started, formats = time.perf_counter(), choose_formats(formats, output, background)
-    keep, drop = (list(map(format_point, names)) if isinstance(names, list) else names for names in (keep, drop))
+    keep, drop = (list(map(format_point, texts)) if isinstance(texts, list) else texts for texts in (keep, drop))
     options = VideoOptions.from_dict(locals())
     if not isinstance(video, (str, Path)):
         raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")

@@ -29,7 +29,7 @@ _MAX_FILE_BYTES = 2**26  # size of a project file, which limits memory
 _MAX_CORRECTIONS = 1000  # of a project; each one that its zip lacks is tracked
 _MAX_POINTS = 256  # of a correction
 _SAMPLE_BYTES = 2**16  # bytes at the start and at the end of a video that its fingerprint covers
-_OPTIONAL = ("start", "end", "fps", "crop")  # options that are in the file only if they were given
+_OPTIONAL = ("start", "end", "fps", "crop", "names", "commercial")  # options that are in the file only if given
 _SYSTEM_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")  # that file managers put into a folder of frames
 
 
@@ -53,7 +53,8 @@ class Project:
             options = replace(options, keep=stored.keep, drop=stored.drop)
         if options.threshold == VideoOptions.threshold:
             options = replace(options, threshold=stored.threshold)
-        return replace(options, stride=stored.stride, start=stored.start, end=stored.end, crop=stored.crop)
+        fixed = {name: getattr(stored, name) for name in ("stride", "start", "end", "crop", "commercial")}
+        return replace(options, **fixed)
 
     def with_corrections(self, corrections: Sequence[Correction]) -> Project:
         """Return the project in the present format with other corrections; ValueError if one is impossible."""
@@ -84,12 +85,14 @@ class Project:
             "drop": options.drop,
             "corrections": [correction.to_dict() for correction in self.corrections],
         }
-        return content | {name: value for name in _OPTIONAL if (value := getattr(options, name)) is not None}
+        return content | {
+            name: value for name in _OPTIONAL if (value := getattr(options, name)) is not getattr(VideoOptions, name)
+        }
 
     @classmethod
     def from_dict(cls, content: dict[str, Any]) -> Project:
         """Create a project from the content of its file."""
-        optional: dict[str, Any] = {name: content.get(name) for name in _OPTIONAL}
+        optional: dict[str, Any] = {name: content[name] for name in _OPTIONAL if name in content}
         options = VideoOptions(
             threshold=float(content["threshold"]),
             stride=int(content["stride"]),
