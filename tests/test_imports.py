@@ -20,8 +20,7 @@ HOME = Path(isomer.__file__).parent
 FOLDERS = {path.parent.name for path in HOME.glob("*/__init__.py")}
 BASE_MODULES = {path.stem for path in HOME.glob("*.py")} - {"__init__", "__main__"}
 DIRECT_IMPORTS = {
-    "isomer": {"_aliases"},
-    "_aliases": {"objects", "segment"},
+    "isomer": {"_legacy"},
     "media": set[str](),
     "weights": set[str](),
     "model": {"weights"},

@@ -14,8 +14,8 @@ from types import ModuleType
 
 import pytest
 
-from isomer._aliases import AliasFinder, find_name
-from isomer._aliases.tables import MODULES, NAMES
+from isomer._legacy.aliases import AliasFinder, find_name
+from isomer._legacy.aliases.tables import MODULES, NAMES
 
 FILES = {
     "garden/__init__.py": "",

@@ -8,7 +8,7 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from isomer import _aliases
+from isomer._legacy import aliases as _aliases
 
 if TYPE_CHECKING:
     from isomer.evaluate import evaluate_vsod, evaluate_zvos

@@ -117,7 +117,6 @@ def test_an_interrupted_correction_goes_on_after_reopening(tmp_path: Path) -> No
 def test_a_zip_and_its_copy_have_the_same_results(tmp_path: Path) -> None:
     with create() as results:
         correct(results, [1], 1, 2, 3, drawn=(3,))
-        results.names[3] = "tree"
         correct(results, [2], 1)
         results.undo()
         results.save(tmp_path / "a.zip")
@@ -125,7 +124,6 @@ def test_a_zip_and_its_copy_have_the_same_results(tmp_path: Path) -> None:
             archive.writestr("maps/../../outside.png", b"")
         with Results.open(tmp_path / "a.zip") as packed, packed.copy(tmp_path / "copy") as unpacked:
             assert state(packed) == state(unpacked) == state(results)
-            assert unpacked.names == {3: "tree"}
             assert unpacked.redo() == results.redo()
             assert state(unpacked) == state(results)
     assert sorted(path.name for path in tmp_path.iterdir()) == ["a.zip", "copy"]

@@ -1,1 +1,1 @@
-"""Frozen code that only the commands and files of earlier releases need."""
+"""What only earlier releases need: their names (`aliases`), and frozen code for their commands and files."""

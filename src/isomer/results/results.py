@@ -51,14 +51,12 @@ class Step:
     Attributes:
         correction: The correction; None in the first step.
         prompts: What the tracker has made of it, as JSON.
-        names: Names of objects by ID, where they have one.
         objects: Objects of the video after this step.
         is_complete: Whether the step has reached all frames.
     """
 
     correction: Correction | None = None
     prompts: list[dict[str, Any]] = field(default_factory=list)
-    names: dict[int, str] = field(default_factory=dict)
     objects: list[TrackedObject] = field(default_factory=list)
     is_complete: bool = False
 
@@ -88,7 +86,6 @@ class Step:
         return cls(
             correction=content["correction"] and Correction.from_dict(content["correction"], holds=False),
             prompts=[dict(prompt) for prompt in content["prompts"]],
-            names={int(object_id): str(name) for object_id, name in content["names"].items()},
             objects=[TrackedObject.from_dict(obj) for obj in content["objects"]],
             is_complete=bool(content["is_complete"]),
         )
@@ -228,11 +225,6 @@ class Results:
         return VideoObjects(self.steps[-1].objects, self.frame_times, self.labels)
 
     @property
-    def names(self) -> dict[int, str]:
-        """Names of objects by ID, where they have one."""
-        return self.steps[-1].names
-
-    @property
     def corrections(self) -> list[Correction]:
         """Corrections in their order, without those that were undone."""
         return [step.correction for step in self.steps if step.correction]
@@ -283,7 +275,7 @@ class Results:
         self._store_state()
         for number in range(len(self.steps), len(self.steps) + dropped + 1):  # a crash may have left one more
             shutil.rmtree(self._folder / _step_folder(number), ignore_errors=True)
-        self.steps.append(Step(correction, names=dict(last.names), objects=last.objects))
+        self.steps.append(Step(correction, objects=last.objects))
         self._store_state()
         return self.steps[-1]
 

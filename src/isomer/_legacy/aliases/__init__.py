@@ -17,7 +17,7 @@ from operator import attrgetter
 from types import CodeType, ModuleType
 from typing import TYPE_CHECKING, Any, cast
 
-from isomer._aliases.tables import MODULES, NAMES
+from isomer._legacy.aliases.tables import MODULES, NAMES
 
 if TYPE_CHECKING:
     from importlib.abc import InspectLoader, Loader  # whose import takes longer than all the rest of `import isomer`
