@@ -50,6 +50,15 @@ def test_frames_in_memory_a_click_and_masks():
         assert [(obj.id, obj.frames) for obj in session.results.objects.objects] == [(1, COUNT)]
 
 
+def test_the_points_of_one_correction_add_one_object_and_each_thing_is_tracked_once():
+    points = tuple((x / WIDTH, y / HEIGHT) for x, y in (ON_RED, (60, 100), ON_BLUE, (230, 100)))
+    with Session(IMAGES) as session:
+        assert session.add(Correction(0, add=points)) == 1
+        assert [obj.id for obj in session.results.objects.objects] == [1]
+        assert iou(session.mask(0), TRUTH[0] > 0) > 0.9
+        assert session.pending == 2 * COUNT
+
+
 def test_a_click_on_a_missing_part_completes_the_object_and_leaves_the_other():
     labels = [truth.copy() for truth in TRUTH]
     for frame_labels in labels:

@@ -30,7 +30,7 @@ from isomer.objects.video_objects import VideoObjects, tracking_size
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
-from isomer.tracking.geometry import depth_in, distance_to
+from isomer.tracking.geometry import cell_at, depth_in, distance_to
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.proposers import Proposer, propose_from_maps
@@ -197,11 +197,15 @@ class Session:
         position = self._position_of(correction.frame)
         step = self.results.begin(correction)
         self._restart()
+        used_ids = [*(obj.id for obj in step.objects), *(prompt.object_id for prompt in self._list_prompts())]
+        free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
         try:
             for prompt in _split(correction, position):
+                if any(_selects(Prompt.from_dict(earlier), prompt) for earlier in step.prompts):
+                    continue
                 hides_all = not prompt.object_id and prompt.mask is not None and not prompt.mask.any()
                 for object_id in object_ids(self.results.labels[position]) if hides_all else [prompt.object_id]:
-                    self._apply(replace(prompt, object_id=object_id, effect=effect))
+                    self._apply(replace(prompt, object_id=object_id, effect=effect), free_id)
             if correction.redraw and not correction.changes_frame:
                 self._propose_redrawing(position, correction.object_id)
         except BaseException:
@@ -211,13 +215,11 @@ class Session:
         self.results.commit(is_complete=False)
         return int(step.prompts[0]["object_id"]) if step.prompts else 0
 
-    def _apply(self, prompt: Prompt) -> None:
+    def _apply(self, prompt: Prompt, free_id: int) -> None:
         """Complete a user's prompt, store it in the last step, and change its frame."""
         tracker = self._open_tracker(prompt.position)
         layers = self._read_layers(tracker, prompt.position)
-        known = self._list_prompts()
-        free_id = 1 + max([0, *(obj.id for obj in self.results.objects.objects), *(p.object_id for p in known)])
-        earlier = [other for other in known if other.position == prompt.position]
+        earlier = [other for other in self._list_prompts() if other.position == prompt.position]
         if not (answer := ClickReader(tracker, layers, free_id, earlier).read(prompt)):
             return
         complete, logits = answer
@@ -357,7 +359,7 @@ class Session:
 
 
 def _split(correction: Correction, position: int) -> Iterator[Prompt]:
-    """Yield the prompts of a correction. Points that are given together may mean different objects."""
+    """Yield the prompts of a correction. Points that are given together may complete different objects."""
     object_id = correction.object_id or 0
     if correction.mask or correction.box:
         mask = decode_rle(**correction.mask) > 0 if correction.mask else None
@@ -367,6 +369,12 @@ def _split(correction: Correction, position: int) -> Iterator[Prompt]:
         groups = [correction.add] if object_id else [(point,) for point in correction.add]
         yield from (Prompt(position, object_id, points, correction.remove) for points in groups)
     yield from (Prompt(position, object_id, remove=(point,)) for point in correction.remove)
+
+
+def _selects(earlier: Prompt, prompt: Prompt) -> bool:
+    """Whether the mask of an earlier prompt has all points to add, which would only be tracked again."""
+    mask = earlier.mask
+    return mask is not None and bool(prompt.add) and all(mask[cell_at(point, mask.shape)] for point in prompt.add)
 
 
 def _is_about(prompt: Prompt, other: Prompt) -> bool:
