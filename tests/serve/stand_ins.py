@@ -13,14 +13,18 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame
+from isomer.media.annotations.rle import decode_rle
+from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.results import Results
+from isomer.results.results import Step
 from isomer.serve import tasks
 from isomer.serve.options import Limits
 from isomer.serve.result_tasks import ResultRequest, write_result
 from isomer.serve.tasks import JobSummary
 from isomer.serve.worker_process import Report
+from isomer.tracking.geometry import cell_at, draw_box
 
 Values = NDArray[np.uint8]
 
@@ -80,6 +84,46 @@ class Eraser:
 
     def _erase(self, position: int) -> None:
         self.results.write(position, 0 * self.results.maps[position], 0 * self.results.labels[position])
+
+
+class Selector(Eraser):
+    """A session that needs no network: a correction changes its frame, and then all others in the same way.
+
+    A point to remove drops its object. A point to add, a box or a mask adds these pixels to an object.
+    """
+
+    def add(self, correction: Correction) -> None:
+        results, labels = self.results, self.results.labels[correction.frame]
+        dropped = [int(labels[cell_at(point, labels.shape)]) for point in correction.remove]
+        new_id = 1 + max((obj.id for obj in results.objects.objects), default=0)
+        results.begin(correction).prompts = [{"dropped": dropped, "object_id": correction.object_id or new_id}]
+        self._change(correction.frame, results.steps[-1])
+        results.commit(is_complete=False)
+
+    def track(self) -> Iterator[int]:
+        steps = [step for step in self.results.steps if not step.is_complete]
+        if self.results.steps[-1].is_complete:
+            return
+        for position in range(len(self.results)):
+            for step in steps:
+                self._change(position, step)
+            self.pending = len(self.results) - position - 1
+            yield position
+        self.results.commit()
+
+    def _change(self, position: int, step: Step) -> None:
+        correction, [prompt] = step.correction, step.prompts
+        values = self.results.maps[position]
+        labels = resize_labels(extend_labels(self.results.labels[position]), values.shape) * (values > 127)
+        labels[np.isin(labels, prompt["dropped"])] = 0
+        if correction.mask:
+            labels[labels == prompt["object_id"]] = 0
+            labels[resize_labels(decode_rle(**correction.mask), values.shape) > 0] = prompt["object_id"]
+        boxes = [(x - 0.08, y - 0.08, 0.16, 0.16) for x, y in correction.add]
+        for box in filter(None, [*boxes, correction.box]):
+            labels[draw_box(box, values.shape)] = prompt["object_id"]
+        small_labels = resize_labels(labels, self.results.labels[position].shape)
+        self.results.write(position, (labels > 0) * np.uint8(255), small_labels, drawn=[prompt["object_id"]])
 
 
 def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
 import logging
 import re
+import socket
 import threading
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from http.client import HTTPConnection
+from http.client import HTTPConnection, parse_headers
 from ipaddress import ip_network
 from pathlib import Path
+from socketserver import StreamRequestHandler, TCPServer
 
 import pytest
 import stand_ins
@@ -28,36 +29,25 @@ LOOPBACK = ("127.0.0.0/8",)
 def reverse_proxy(upstream: tuple[str, int], stripped_prefix: bytes, added_headers: bytes) -> Iterator[str]:
     """Run a proxy that takes one request per connection, strips a path prefix and adds header lines."""
 
-    async def pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        while chunk := await reader.read(2**16):
-            writer.write(chunk)
-            await writer.drain()
-        writer.close()
+    class Handler(StreamRequestHandler):
+        def handle(self) -> None:
+            request_line = self.rfile.readline().replace(b" " + stripped_prefix, b" ", 1)
+            headers = parse_headers(self.rfile)
+            lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items()).encode()
+            body = self.rfile.read(int(headers.get("content-length", 0)))
+            with socket.create_connection(upstream) as inner:
+                inner.sendall(request_line + lines + b"connection: close\r\n" + added_headers + b"\r\n" + body)
+                while chunk := inner.recv(2**16):
+                    self.wfile.write(chunk)
 
-    async def forward(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        inner_reader, inner_writer = await asyncio.open_connection(*upstream)
-        request_line, *lines = (await reader.readuntil(b"\r\n\r\n")).split(b"\r\n")
-        head = [request_line.replace(b" " + stripped_prefix, b" ", 1), *lines[:-2], b"connection: close"]
-        inner_writer.write(b"\r\n".join(head) + b"\r\n" + added_headers + b"\r\n")
-        send_task = asyncio.create_task(pipe(reader, inner_writer))
-        await pipe(inner_reader, writer)
-        send_task.cancel()
-
-    loop = asyncio.new_event_loop()
-    proxy = loop.run_until_complete(asyncio.start_server(forward, "127.0.0.1", 0))
-    thread = threading.Thread(target=loop.run_forever)
-    thread.start()
-    try:
-        host, port = proxy.sockets[0].getsockname()
-        yield f"http://{host}:{port}"
-    finally:
-        loop.call_soon_threadsafe(loop.stop)
-        thread.join()
-        proxy.close()
-        for task in asyncio.all_tasks(loop):
-            task.cancel()
-        loop.run_until_complete(asyncio.sleep(0))
-        loop.close()
+    with TCPServer(("127.0.0.1", 0), Handler) as proxy:
+        thread = threading.Thread(target=proxy.serve_forever, args=(0.01,))
+        thread.start()
+        try:
+            yield f"http://127.0.0.1:{proxy.server_address[1]}"
+        finally:
+            proxy.shutdown()
+            thread.join()
 
 
 @pytest.fixture

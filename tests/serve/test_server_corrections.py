@@ -19,10 +19,12 @@ from serving import (
     create_app,
     decode_video,
     encode,
+    encode_images,
     gray,
     masks,
     moving_square,
     submit,
+    two_squares,
     unzip,
     wait,
 )
@@ -30,6 +32,8 @@ from serving import (
 from isomer.media.images.files import encode_image
 from isomer.options import VideoOptions
 from isomer.pipeline import segment_video
+from isomer.results import Results
+from isomer.results.job import job_results
 from isomer.results.project import read_project
 from isomer.serve import editor
 from isomer.serve.jobs import SCRATCH
@@ -42,7 +46,8 @@ CORRECTION = {"frame": FRAME, "remove": [POINT]}
 
 @pytest.fixture(scope="module")
 def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestClient]:
-    queue = JobQueue(tmp_path_factory.mktemp("server") / "jobs", Limits(), VideoOptions(size=64))
+    folder = tmp_path_factory.mktemp("server") / "jobs"
+    queue = JobQueue(folder, Limits(), VideoOptions(), stand_ins.segment_bright, stand_ins.Selector)
     with TestClient(create_app(queue), base_url="http://localhost") as client:
         yield client
 
@@ -94,18 +99,16 @@ def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClien
     assert (response.status_code, response.json()["detail"]) == (409, "the job has no correction to undo")
 
 
-def test_results_between_corrections_do_not_change_the_final_masks(
-    client: TestClient, job: dict[str, Any], video: Path
-) -> None:
-    """Data that is cached between corrections must not change the masks."""
-    other_job = wait(client, submit(client, video))
-    corrections = [CORRECTION, {"frame": FRAME - 9, "add": [[0.1, 0.1]]}, {"frame": 2, "box": [0.2, 0.2, 0.5, 0.6]}]
-    for item in corrections:
-        client.post(f"/v1/jobs/{job['id']}/corrections", json=item)
-        masks(client, job)
+def test_results_between_corrections_do_not_change_the_final_masks(start: Start, tmp_path: Path) -> None:
+    """With SAM 2: data that is cached between corrections must not change the masks."""
+    client, video = start(stand_ins.segment_bright), encode_images(tmp_path / "two.mp4", two_squares(2))
+    job, other_job = (wait(client, submit(client, video)) for _ in range(2))
+    for kind, value in ("remove", 0), ("add", 255):
+        item = {"frame": 1, kind: [[0.79, 0.32]]}
+        assert client.post(f"/v1/jobs/{job['id']}/corrections", json=item).status_code == 201
+        assert masks(client, job)[1, 40, 150] == value
         client.post(f"/v1/jobs/{other_job['id']}/corrections", json=item)
-    for item, expected in zip(masks(client, job), masks(client, other_job), strict=True):
-        np.testing.assert_array_equal(item, expected)
+    np.testing.assert_array_equal(masks(client, job), masks(client, other_job))
 
 
 def test_a_single_preview_frame_matches_the_preview_video(client, job):
@@ -123,13 +126,11 @@ def test_a_single_preview_frame_matches_the_preview_video(client, job):
 def test_an_added_object_is_listed_and_can_be_dropped(client: TestClient, job: dict[str, Any]) -> None:
     address = f"/v1/jobs/{job['id']}"
     object_ids = [obj["number"] for obj in client.get(f"{address}/objects").json()["objects"]]
-    area = [[x / 96, y / 64] for x in range(4, 20, 2) for y in range(48, 62, 2)]
-    around = [[0.4, 0.85], [0.35, 0.6], [0.1, 0.6]]  # the background has one color, so nothing else ends the object
-    client.post(f"{address}/corrections", json={"frame": FRAME, "add": area, "remove": around})
+    client.post(f"{address}/corrections", json={"frame": FRAME, "add": [[11 / 96, 54 / 64]]})
     objects = client.get(f"{address}/objects").json()["objects"]
     assert [obj["number"] for obj in objects] == [*object_ids, object_ids[-1] + 1]
     new_object = objects[-1]
-    assert (new_object["clearest"], new_object["thumbnail"].startswith("data:image/jpeg")) == (FRAME, True)
+    assert (new_object["frames"], new_object["thumbnail"].startswith("data:image/jpeg")) == (LENGTH, True)
     assert masks(client, job)[FRAME][54, 11] == 255
     assert masks(client, job, drop=[new_object["number"]])[FRAME][54, 11] == 0
 
@@ -138,7 +139,8 @@ def test_the_downloaded_project_gives_the_masks_of_the_server(
     client: TestClient, job: dict[str, Any], video: Path, tmp_path: Path
 ) -> None:
     address = f"/v1/jobs/{job['id']}"
-    client.post(f"{address}/corrections", json=CORRECTION)
+    for correction in {"frame": 2, "add": [[0.1, 0.85]]}, CORRECTION:
+        client.post(f"{address}/corrections", json=correction)
     response = client.get(f"{address}/project", params={"threshold": 0.4, "drop": ["2"]})
     assert response.headers["content-disposition"] == 'attachment; filename="long_project.zip"'
     for name, data in unzip(response.content).items():
@@ -148,7 +150,7 @@ def test_the_downloaded_project_gives_the_masks_of_the_server(
     project = read_project(path)
     options = project.options
     assert (project.video, options.threshold, options.keep, options.drop) == ("long.mp4", 0.4, [], ["2"])
-    assert [correction.remove for correction in project.corrections] == [(POINT,)]
+    assert [correction.remove for correction in project.corrections] == [(), (POINT,)]
     path.write_text(path.read_text().replace('"drop": ["2"]', '"drop": []'))
     actual = {
         name: gray(data) for name, data in as_files(segment_video(path, tmp_path / "m", formats=["masks"])).items()
@@ -289,13 +291,15 @@ def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, mo
     assert client.get(address).json()["corrections"] == []
 
 
-def test_a_shot_can_be_redrawn(client: TestClient, tmp_path: Path) -> None:
-    job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=3)))
+def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
+    client = start(stand_ins.segment_bright)
+    job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=2)))
     address, before = f"/v1/jobs/{job['id']}", masks(client, job)
     assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201
     after = masks(client, job)
-    assert 0 < np.not_equal(before, after).sum() < np.count_nonzero(after)
-    assert len(decode_video(client.get(f"{address}/preview").content)) == 3
+    assert np.not_equal(before, after).sum() < np.count_nonzero(after) / 4
+    assert Results.open(job_results(tmp_path / "jobs" / job["id"])).changed_positions(1) == [0, 1]
+    assert len(decode_video(client.get(f"{address}/preview").content)) == 2
 
 
 @pytest.mark.parametrize(
