@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import gc
 import math
 import os
 from contextlib import suppress
@@ -11,6 +12,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
+from isomer.process_settings import let_idle_threads_sleep
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.scene import Scene
 
@@ -34,6 +36,7 @@ def pytest_configure() -> None:
     """Use one thread of PyTorch per process: tests run in parallel, and waiting threads would take their cores."""
     os.environ.setdefault("OMP_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
+    let_idle_threads_sleep()  # for the processes that start from here, among them the workers of xdist
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
     os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
@@ -41,14 +44,21 @@ def pytest_configure() -> None:
         import isomer.runtime.openvino_core  # noqa: F401
 
 
+def pytest_collection_finish() -> None:
+    """Spare the garbage collector the millions of objects of the imported libraries."""
+    gc.freeze()
+
+
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LoadScopeScheduling:
-    """Run `tests/runtime` in one process, because its tests share converted networks."""
+    """Run the tests that share fixtures in one process: those of a file, and all of `tests/runtime`."""
     from xdist.scheduler import LoadScopeScheduling
 
     class Scheduling(LoadScopeScheduling):
         def _split_scope(self, nodeid: str) -> str:
-            return "runtime" if nodeid.startswith("tests/runtime/") else nodeid
+            if nodeid.startswith("tests/compat/test_programs.py"):  # too long for one process, and they fill the end
+                return nodeid
+            return "runtime" if nodeid.startswith("tests/runtime/") else nodeid.partition("::")[0]
 
     return Scheduling(config, log)
 
@@ -64,8 +74,9 @@ def shared() -> Path:
 
 @pytest.fixture(autouse=True)
 def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Use one cache folder for all tests instead of that of the user."""
-    folder = tmp_path_factory.getbasetemp() / "cache"
+    """Use one cache folder for all tests and workers instead of that of the user: a network is compiled once."""
+    base = tmp_path_factory.getbasetemp()
+    folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / "cache"
     monkeypatch.setenv("XDG_CACHE_HOME", str(folder))
     return folder / "isomer"
 

@@ -103,13 +103,25 @@ def pip() -> list[str]:
     return dry_run
 
 
-def test_pip_accepts_the_commands(pip: list[str]) -> None:
-    """All extras at once, as the build for each command takes seconds, and the commands for other packages."""
+def test_the_extra_for_tests_has_the_packages_of_all_others() -> None:
+    """So its installation shows that all extras can be installed together."""
+    extras = read_project()["optional-dependencies"]
+
+    def list_packages(extra: str) -> Iterator[str]:
+        for requirement in extras[extra]:
+            if included := re.fullmatch(r"isomer-vos\[(.+)\]", requirement):
+                yield from (package for name in included[1].split(",") for package in list_packages(name))
+            else:
+                yield requirement
+
+    assert {package for extra in extras for package in list_packages(extra)} == set(list_packages("test"))
+
+
+def test_pip_accepts_the_commands_for_other_packages(pip: list[str]) -> None:
     others = [command for command in find_pip_commands() if not re.search(r"(?:^|[ \"])\.", command)]
-    for command in (f'".[{",".join(read_project()["optional-dependencies"])}]"', *others):
-        process = subprocess.run([*pip, *shlex.split(command)], cwd=ROOT, capture_output=True, text=True, check=False)
-        assert process.returncode == 0, process.stderr
-        assert "does not provide the extra" not in process.stderr
+    command = [*pip, "--no-deps", *(word for command in others for word in shlex.split(command))]
+    process = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert process.returncode == 0, process.stderr
 
 
 def find_readme_commands() -> list[str]:

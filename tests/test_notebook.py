@@ -29,11 +29,10 @@ def clip(tmp_path: Path) -> Path:
 
 
 @pytest.mark.skipif(not has_weights("isomer_efficientnet_lite0"), reason="no weights come with this package")
-def test_quickstart_runs(clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_quickstart_runs(clip: Path) -> None:
     nbclient = pytest.importorskip("nbclient", reason="needs nbclient")
     nbformat = pytest.importorskip("nbformat", reason="needs nbformat")
     pytest.importorskip("ipykernel", reason="needs ipykernel")
-    monkeypatch.setenv("XDG_CACHE_HOME", str(clip.parent / "cache"))
     notebook = nbformat.read(EXAMPLES / "quickstart.ipynb", as_version=4)
     assert not any(cell.get("outputs") for cell in notebook.cells), "clear the outputs before committing"
 

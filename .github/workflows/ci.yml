@@ -14,6 +14,10 @@ concurrency:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        checks: ["", compat] # all that run by default; the programs of released versions, also the slow ones
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -28,7 +32,7 @@ jobs:
             3.12
             3.13
             3.11
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.checks }}
 
   portable:
     strategy:

@@ -15,11 +15,6 @@ from isomer.model.network import Isomer
 WriteClip = Callable[[Path, Sequence[float]], Path]
 
 
-@pytest.fixture(autouse=True)
-def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.getbasetemp() / "cache"))
-
-
 @pytest.fixture(scope="session")
 def weights(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a random network with probabilities on both sides of 0.5, so that masks are not empty."""

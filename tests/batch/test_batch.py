@@ -377,7 +377,11 @@ def kill_one_worker(shard_folder: Path) -> Iterator[list[int]]:
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads ps")
 def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
-    weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    weights: Path,
+    write_clip: WriteClip,
+    tmp_path: Path,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     pytest.importorskip("ray", reason="needs the extra cluster")
     short = write_clip(tmp_path / "in" / "short.mp4", [2.0] * 7)
@@ -386,10 +390,10 @@ def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     out, expected = tmp_path / "out", tmp_path / "expected"
     command = ["batch", str(tmp_path / "in"), "-o", str(out), "--output", "masks", "mask"]
     command += ["--model", str(weights), "--size", "64", "--backend", "torch"]
-    command += ["--shard", "24", "--workers", "2", "--cpus", "1"]
+    command += ["--shard", "24", "--cpus", "1"]
 
     with kill_one_worker(out / ".isomer-parts") as killed_pids:
-        assert main(command) == 1
+        assert main([*command, "--workers", "2"]) == 1
     captured = capsys.readouterr()
     assert "2 videos (72 frames) done, 0 done before, 1 failed" in captured.out
     assert captured.err.count("text.mp4: not a video") == 1
@@ -409,13 +413,14 @@ def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
 
     (out / "sub" / "long_mask.mp4").unlink()
     with kill_one_worker(out / ".isomer-parts") as killed_pids:
-        assert main([*command, "--retries", "0"]) == 1
+        assert main([*command, "--workers", "1", "--retries", "0"]) == 1
     captured = capsys.readouterr()
     assert len(killed_pids) == 1
     assert "0 videos (0 frames) done, 1 done before, 2 failed" in captured.out
     assert "long.mp4: crashes its worker" in captured.err
     assert "text.mp4" not in captured.err  # it failed before and is unchanged
 
+    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: None)  # the rest needs no third start of Ray
     write_clip(tmp_path / "in" / "text.mp4", [2.0] * 3)
     assert main([*command, "--retry-failed"]) == 0
     assert "2 videos (68 frames) done, 1 done before, 0 failed" in capsys.readouterr().out
@@ -434,18 +439,8 @@ def test_batch_errors_name_command_line_options(
     weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     clip = write_clip(tmp_path / "keep=1.mp4", [2.0] * 3)
-    arguments = [
-        "batch",
-        str(clip),
-        "-o",
-        str(tmp_path / "out"),
-        "--keep",
-        "99",
-        "--model",
-        str(weights),
-        "--size",
-        "64",
-    ]
+    arguments = ["batch", str(clip), "-o", str(tmp_path / "out"), "--keep", "99"]
+    arguments += ["--model", str(weights), "--size", "64", "--backend", "torch"]
     assert main(arguments) == 1
     assert f"isomer: failed: {clip}: --keep 99: no such object" in capsys.readouterr().err
 

@@ -21,7 +21,7 @@ PROGRAMS = sorted(path for path in Path(__file__).with_name("programs").iterdir(
 CLIP = "synth clip.mp4 --size 320x192 --frames 12"  # the command by which most programs begin
 TIMEOUT = 900  # seconds per program; the longest takes 150 on two idle cores
 # These take up to a minute each, so only `.ci/run compat` runs them.
-SLOW = re.compile(r"r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)")
+SLOW = re.compile(r"c08|c12|r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)")
 MISSING_EXTRA = re.compile(r"[\w.]+: needs \w+; .*pip install .*|No module named '(?!isomer)[\w.]+'")
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="the programs are for POSIX systems")
@@ -45,7 +45,7 @@ def install_command(folder: Path) -> str:
     return f"{folder}{os.pathsep}{path}"
 
 
-def run_program(program: Path, path: str, cache: Path) -> Run:
+def run_program(program: Path, path: str) -> Run:
     """Run a Python program in an empty folder, a script from the project's root; what they leave is deleted."""
     is_python = program.suffix == ".py"
     with (
@@ -53,7 +53,7 @@ def run_program(program: Path, path: str, cache: Path) -> Run:
         subprocess.Popen(
             [sys.executable if is_python else "bash", program],
             cwd=folder if is_python else ROOT,
-            env={**os.environ, "PATH": path, "TMPDIR": folder, "XDG_CACHE_HOME": str(cache)},
+            env={**os.environ, "PATH": path, "TMPDIR": folder},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -77,10 +77,10 @@ def path(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.name)
-def test_program_works(program: Path, path: str, tmp_path_factory: pytest.TempPathFactory) -> None:
+def test_program_works(program: Path, path: str) -> None:
     if SLOW.match(program.name) and not os.environ.get("ISOMER_ALL_PROGRAMS"):
         pytest.skip("slow; set ISOMER_ALL_PROGRAMS=1")
-    code, output = run_program(program, path, tmp_path_factory.getbasetemp() / "cache")
+    code, output = run_program(program, path)
     if code == 0:
         return
     if missing := MISSING_EXTRA.search(output):

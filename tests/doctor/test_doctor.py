@@ -67,7 +67,9 @@ def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     assert f"opencv    {cv2.__version__}" in text
 
 
-def test_json_report_has_details(capsys: Capture, cache: Path) -> None:
+def test_json_report_has_details(capsys: Capture, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))  # other workers write to the common one
+    cache = tmp_path / "isomer"
     output = report(capsys)
     assert output["isomer"] == isomer.__version__
     findings = output["findings"]

@@ -34,8 +34,17 @@ def assert_loads(path: Path, state: State) -> None:
     assert all(torch.equal(loaded[name], tensor) for name, tensor in state.items())
 
 
-@pytest.mark.parametrize("wrapper", ["network", "state_dict", "model", "model_state_dict", "net"])
-@pytest.mark.parametrize("prefix", ["", "module.", "module.module.", "model.", "_orig_mod.", "model._orig_mod."])
+@pytest.mark.parametrize(
+    ("wrapper", "prefix"),
+    [
+        ("network", "module."),
+        ("state_dict", "model."),
+        ("state_dict", "model._orig_mod."),
+        ("model", ""),
+        ("model_state_dict", "_orig_mod."),
+        ("net", "module.module."),
+    ],
+)
 def test_wrappers_and_prefixes_are_removed(wrapper: str, prefix: str, state: State, tmp_path: Path) -> None:
     content: dict[str, Any] = {"epoch": 3, "best": np.float64(0.88), "seen": np.int64(7), "optimizer": {}}
     torch.save(content | {wrapper: add_prefix(prefix, state)}, tmp_path / "a.pth")

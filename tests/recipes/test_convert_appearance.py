@@ -16,12 +16,13 @@ from isomer.recipes.appearance.network import AppearanceNetwork  # noqa: E402
 @pytest.mark.skipif(
     tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
 )
-def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path) -> None:
+def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("isomer.recipes.appearance.network._BLOCKS", 2)  # all are alike
     torch.manual_seed(0)
     network = AppearanceNetwork().eval()
     file = tmp_path / "appearance.onnx"
     export_appearance(network, file)
-    assert file.stat().st_size < 25e6, "8-bit weights"
+    assert file.stat().st_size < 1.5 * sum(weights.numel() for weights in network.parameters()), "8-bit weights"
     assert str(Path(torch.__file__).parent).encode() not in file.read_bytes()
 
     random = np.random.default_rng(0)

@@ -2,9 +2,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from importlib.util import find_spec
+from pathlib import Path
 from typing import Any
 
 import pytest
+
+
+@pytest.fixture(autouse=True)
+def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Use a cache folder that no other worker writes to, because these tests look into it."""
+    folder = tmp_path_factory.getbasetemp() / "own-cache"
+    monkeypatch.setenv("XDG_CACHE_HOME", str(folder))
+    return folder / "isomer"
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -56,6 +56,14 @@ def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.Capt
     assert [port.name for port in session.get_outputs()] == ["probabilities"]
 
 
+@pytest.mark.parametrize(("file", "name"), [("a.onnx", "onnx"), ("a.xml", "openvino"), ("a.pt2", "torch")])
+def test_command_exports_a_named_model_in_each_format(file: str, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    calls = []
+    monkeypatch.setattr(export, "export_network", lambda *arguments, **_: calls.append(arguments) or 0.0)
+    assert main(["export", "isomer_mobilenet_v2", "-o", file, *["--format", name] * (name != "onnx")]) == 0
+    assert [(network.config.encoder, *rest) for network, *rest in calls] == [("mobilenet_v2", Path(file), name)]
+
+
 def test_torch_program_loads_without_isomer(network: Isomer, tmp_path: Path) -> None:
     assert export_network(network, tmp_path / "net.pt2", "torch") < 1e-3
     code = (

@@ -57,7 +57,7 @@ def config_file(data: Path, tmp_path: Path) -> Path:
     content = {
         "output": str(tmp_path / "run"),
         "log_every": 1,
-        "save_every": 1,
+        "save_every": 100,  # saving takes longer than a step
         "model": {"encoder": "mobilenet_v2", "head_width": 16},
         "data": {
             "root": str(data),

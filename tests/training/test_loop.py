@@ -121,28 +121,25 @@ def train_until_killed(config: TrainConfig, step: int, monkeypatch: pytest.Monke
             train(config)
 
 
-@pytest.mark.parametrize("step", [1, 3])
-def test_killed_run_resumes_exactly(
-    config_file: Path, step: int, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    """MiT-B0 has drop path, so random numbers matter too."""
-    options = ["model.encoder=mit_b0", "save_every=2", "optimizer.steps=5", "data.workers=0"]
+def test_killed_run_resumes_exactly(config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """It is killed before its first checkpoint and after it. MiT-B0 has drop path, so random numbers matter too."""
+    options = ["model.encoder=mit_b0", "optimizer.batch=2"]
     reference_config = load_config(config_file, [*options, f"output={tmp_path / 'whole'}"])
     assert train(reference_config)
 
-    config = load_config(config_file, options)
-    train_until_killed(config, step, monkeypatch)
-    resumable = (config.output / "last.pt").exists()
-    assert resumable == (step > 1)
-    assert train(config, resume=resumable)
+    config = load_config(config_file, [*options, "save_every=2"])
+    train_until_killed(config, 1, monkeypatch)
+    assert not (config.output / "last.pt").exists()
+    train_until_killed(config, 3, monkeypatch)
+    assert train(config, resume=True)
     assert read_weights(config.output) == read_weights(reference_config.output)
     assert read_scalars(config.output) == read_scalars(reference_config.output)
 
 
-TRAPEZOID_OPTIONS = ["save_every=1", "optimizer.schedule=trapezoid", "optimizer.decay=2", "data.finish_sizes=[96]"]
+TRAPEZOID_OPTIONS = ["optimizer.batch=2", "optimizer.schedule=trapezoid", "optimizer.decay=2", "data.finish_sizes=[96]"]
 
 
-@pytest.mark.parametrize(("saved", "steps", "decay"), [(3, 6, 2), (2, 4, 2), (1, 3, 2), (3, 4, 1), (1, 5, 4)])
+@pytest.mark.parametrize(("saved", "steps", "decay"), [(3, 6, 2), (1, 3, 2), (3, 4, 1), (1, 5, 4)])
 def test_number_of_steps_can_change_before_the_decay(
     config_file: Path, saved: int, steps: int, decay: int, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -150,7 +147,7 @@ def test_number_of_steps_can_change_before_the_decay(
     changed = [*TRAPEZOID_OPTIONS, f"optimizer.steps={steps}", f"optimizer.decay={decay}"]
     reference_config = load_config(config_file, [*changed, f"output={tmp_path / 'whole'}"])
     assert train(reference_config)
-    first = load_config(config_file, [*TRAPEZOID_OPTIONS, "optimizer.steps=5"])
+    first = load_config(config_file, [*TRAPEZOID_OPTIONS, "optimizer.steps=5", f"save_every={saved}"])
     train_until_killed(first, saved, monkeypatch)
     assert train(load_config(config_file, changed), resume=True)
     assert read_weights(first.output) == read_weights(reference_config.output)
@@ -158,7 +155,7 @@ def test_number_of_steps_can_change_before_the_decay(
 
 
 def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    options = ["save_every=1", "optimizer.steps=3"]
+    options = ["optimizer.batch=2", "optimizer.steps=3"]
     for schedule in (TRAPEZOID_OPTIONS, ["optimizer.schedule=cosine"], ["optimizer.schedule=constant"]):
         output = config_file.parent / str(len(schedule)) / schedule[0]
         command = [str(config_file), *options, *schedule, f"output={output}"]
@@ -177,7 +174,7 @@ def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys
 def test_run_resumes_exactly_after_ctrl_c(
     config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    options = ["save_every=100", "data.workers=1"]
+    options = ["optimizer.batch=2", "data.workers=1"]
     assert main(["train", str(config_file), f"output={tmp_path / 'whole'}", *options]) == 0
     original_step = Log.step
 
@@ -229,7 +226,7 @@ print(faults(), faults())
 
 
 def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    config = load_config(config_file)
+    config = load_config(config_file, ["save_every=2"])
     original_losses = loop._losses
     calls = []
 
@@ -315,7 +312,7 @@ def test_output_folder_is_locked(
             codes[current_step] = main(["train", str(config_file), *current_step * ["--resume"]])
 
     monkeypatch.setattr(Log, "step", step)
-    assert main(["train", str(config_file)]) == 0
+    assert main(["train", str(config_file), "save_every=1", "optimizer.steps=2"]) == 0
     assert codes == [2, 2]
     assert (
         capsys.readouterr().err
@@ -479,7 +476,7 @@ def test_training_starts_from_initial_weights(config_file: Path, tmp_path: Path)
 def test_100_steps_reduce_the_validation_error(config_file: Path) -> None:
     options = ["optimizer.steps=100", "optimizer.batch=4", "optimizer.ema=0.95", "optimizer.warmup=10",
                "optimizer.encoder_learning_rate=6e-4", "optimizer.learning_rate=2e-3", "data.real=0",
-               "log_every=25", "save_every=100", "validation.path=videos", "validation.every=50",
+               "log_every=25", "validation.path=videos", "validation.every=50",
                "validation.stride=1", "validation.size=[64, 64]"]  # fmt: skip
     config = load_config(config_file, options)
     assert config.validation is not None

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import os
 import shutil
+from contextlib import suppress
 from importlib.util import find_spec
+from pathlib import Path
 
 from isomer.doctor.result import CheckResult, CheckState
 from isomer.errors import how_to_install
@@ -44,7 +46,10 @@ def check_cache() -> CheckResult:
     if folder is None:
         problem = "no writable folder, so every start compiles the network; set XDG_CACHE_HOME to one"
         return CheckResult("cache", CheckState.wrong, problem)
-    size = sum(file.stat().st_size for file in folder.rglob("*") if file.is_file())
+    size = 0
+    for parent, _, names in os.walk(folder):
+        with suppress(OSError):  # another process may just rename the entry that it has written
+            size += sum(Path(parent, name).stat().st_size for name in names)
     free = shutil.disk_usage(folder).free
     return CheckResult(
         "cache",
