@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import struct
+from fractions import Fraction
 from pathlib import Path
 
 import av
@@ -105,3 +106,31 @@ def test_hidden_colors_of_a_background_stay_hidden(tmp_path: Path) -> None:
     convert_masks(masks, tmp_path / "out", formats=["composites"], video=masks, background=tmp_path / "logo.png")
     colors = np.array(Image.open(tmp_path / "out" / "00000.png"))[2, [3, 12, 20], :3]
     np.testing.assert_allclose(colors, [(0, 0, 0), (110, 15, 15), (220, 30, 30)], atol=1)
+
+
+@pytest.mark.parametrize("suffix", [".avif", ".dpx", ".jp2", ".tga", ".tiff", ".webp"])
+def test_alpha_is_read_from_every_format(tmp_path: Path, suffix: str) -> None:
+    path = tmp_path / f"00000{suffix}"
+    if suffix == ".dpx":
+        encoder = av.CodecContext.create("dpx", "w")
+        encoder.width, encoder.height, encoder.pix_fmt, encoder.time_base = 32, 16, "rgba", Fraction(1, 24)
+        path.write_bytes(bytes(encoder.encode(av.VideoFrame.from_ndarray(keyed_image(), "rgba"))[0]))
+    elif suffix in Image.registered_extensions():
+        Image.fromarray(keyed_image()).save(path, quality=100)
+    else:
+        pytest.skip("needs a newer Pillow")
+    (frame,) = open_frames(tmp_path)
+    np.testing.assert_allclose(frame.input_alpha[8, [3, 12, 24]], [0, 128, 255], atol=3)
+    np.testing.assert_allclose(frame.image[8, [12, 24]], [(220, 30, 30)] * 2, atol=6)
+
+
+@pytest.mark.parametrize("premultiplied", [False, True])
+def test_a_cutout_in_tiff_is_read_with_the_colors_that_were_written(tmp_path: Path, premultiplied: bool) -> None:
+    (tmp_path / "keyed").mkdir()
+    for index in range(2):
+        Image.fromarray(keyed_image()).save(tmp_path / "keyed" / f"{index:05d}.png")
+    masks, out = write_full_masks(tmp_path / "masks"), tmp_path / "out"
+    convert_masks(masks, out, formats=["tiff"], video=tmp_path / "keyed", premultiplied=premultiplied)
+    frame, _ = open_frames(out, deep=True)
+    for image in (frame.image, frame.load_image16().image / 257):
+        np.testing.assert_allclose(image[8, [12, 24]], [(220, 30, 30)] * 2, atol=2)

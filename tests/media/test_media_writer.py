@@ -6,8 +6,6 @@ import warnings
 import zipfile
 from dataclasses import replace
 from fractions import Fraction
-from functools import partial
-from itertools import islice
 from pathlib import Path
 
 import av
@@ -31,7 +29,6 @@ from isomer.media import (
     open_outputs,
 )
 from isomer.media.images.files import read_gray, write_image
-from isomer.media.writing.image_folders import open_png_folder
 
 VIDEOS = ["overlay", "mask", "cutout", "prores"]
 FOLDERS = ["masks", "probabilities", "cutouts", "palette"]
@@ -408,16 +405,6 @@ def test_skipped_frames_are_not_rendered(clip: Path, format_name: str, rendered_
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
     assert len(calls) == rendered_count
-
-
-def test_several_runs_fill_a_shared_folder(clip: Path, tmp_path: Path) -> None:
-    output = OUTPUT_FORMATS["masks"]._replace(open_writer=partial(open_png_folder, is_shared=True))
-    source = open_frames(clip)
-    for start in (0, 10, 20):
-        with open_output(output, tmp_path / "out", source) as writer:
-            for frame in islice(source, start, start + 10):
-                writer.write(SegmentedFrame.from_frame(frame, disc(96, 64)))
-    assert len(list_files(tmp_path / "out")) == 30
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="no limit on the size of files")

@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from PIL import Image
 
 from isomer.errors import InputError
 from isomer.media.annotations.rle import decode_rle
@@ -35,3 +36,24 @@ def test_photograph_is_refused_as_a_mask(tmp_path: Path) -> None:
     cv2.imwrite(str(tmp_path / "photo.png"), NOISE)
     with pytest.raises(InputError, match="is a photograph, not a mask"):
         parse_corrections([FrameTime(0, 0.0)], mask=[f"{tmp_path / 'photo.png'}@0"])
+
+
+@pytest.mark.parametrize("kind", ["gray", "16 bits", "palette", "colors", "on white"])
+def test_all_objects_of_a_label_map_are_the_mask(kind: str, tmp_path: Path) -> None:
+    labels = (INSIDE > 0) * np.uint8([1] * 12 + [2] * 4 + [3] * 16)
+    colors = np.uint8([[255 * (kind == "on white")] * 3, (0, 0, 90), (255, 0, 0), (0, 128, 0)])
+    image = Image.fromarray(
+        {"gray": labels, "16 bits": labels * np.uint16(300), "palette": labels}.get(kind, colors[labels])
+    )
+    if kind == "palette":
+        image.putpalette(colors.tobytes())
+    image.save(tmp_path / "mask.png")
+    (correction,) = parse_corrections([FrameTime(0, 0.0)], mask=[f"{tmp_path / 'mask.png'}@0"], size=(64, 48))
+    np.testing.assert_array_equal(decode_rle(**correction.mask) != 0, INSIDE != 0)
+    with pytest.raises(InputError, match="32x24 but the video is 64x36; give a mask of its shape"):
+        parse_corrections([FrameTime(0, 0.0)], mask=[f"{tmp_path / 'mask.png'}@0"], size=(64, 36))
+
+
+def test_an_index_after_the_last_frame_is_refused_with_the_first() -> None:
+    with pytest.raises(InputError, match=r"after the last frame, 1, at 0\.04 s; frames count from 0"):
+        parse_corrections([FrameTime(0, 0.0), FrameTime(1, 0.04)], add=["0.5,0.5@1001"])

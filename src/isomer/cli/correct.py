@@ -44,6 +44,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Add the corrections to the project file."""
+    from isomer.media import open_frames
     from isomer.objects.correction_parser import parse_corrections
     from isomer.options import VideoOptions
     from isomer.pipeline import add_corrections, find_objects
@@ -60,8 +61,14 @@ def run(arguments: argparse.Namespace) -> int:
             raise InputError(f"{arguments.project}: is the project of another video; rename it, or give a project file")
     before = read_project(arguments.project)
     texts = {name: getattr(arguments, name) for name in ("add", "remove", "box", "mask", "redraw")}
+    source = open_frames(arguments.project.parent / before.video, options.max_pixels, fps=before.options.fps)
     corrections = parse_corrections(
-        before.frame_times, **texts, object_id=arguments.object, size=before.size, max_pixels=options.max_pixels
+        before.frame_times,
+        **texts,
+        object_id=arguments.object,
+        size=before.size,
+        max_pixels=options.max_pixels,
+        source=source,
     )
     project = add_corrections(arguments.project, corrections, undo=arguments.undo, options=options, progress=progress)
     count = len(project.corrections)

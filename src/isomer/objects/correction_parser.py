@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 import numpy as np
 
 from isomer.errors import ArgumentError, InputError
-from isomer.media.annotations.mask_image import alpha_is_mask, decode_mask
+from isomer.media.annotations.mask_sequences import read_mask
 from isomer.media.annotations.rle import RLE, encode_rle
-from isomer.media.images.files import decode_unchanged, read_bytes, read_image
-from isomer.object_selector import FrameReference, parse_point, parse_time
+from isomer.media.frame import FrameSource
+from isomer.media.reading.sampling import resolve_timecode
+from isomer.object_selector import parse_point, parse_time
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import position_of
@@ -32,30 +34,33 @@ def parse_corrections(
     object_id: int | None = None,
     size: tuple[int, int] | None = None,
     max_pixels: int = VideoOptions.max_pixels,
+    source: FrameSource | None = None,
 ) -> list[Correction]:
     """Return one correction per frame, in their order, and then those that redraw, from options of `isomer correct`.
 
-    `size` is that of the frames, as (width, height): points and boxes may then be in pixels.
+    `size` is that of the frames, as (width, height): points and boxes may then be in pixels. Timecodes count from
+    that of `source`, the video.
     """
     if object_id is not None and not 1 <= object_id <= 255:
         raise ArgumentError("object", object_id, "object IDs must be 1 to 255")
     entries: defaultdict[int, dict[str, Any]] = defaultdict(dict)
 
-    def entries_at(time: FrameReference) -> dict[str, Any]:
-        return entries[frame_times[position_of(frame_times, time)].index]
+    def find_frame(text: str) -> int:
+        time = (text if source is None else resolve_timecode(text, source)).rpartition("@")[2]
+        return frame_times[position_of(frame_times, parse_time(time))].index
 
     for argument, texts in (("add", add), ("remove", remove)):
         for text in texts:
             try:
                 point = parse_point(text).in_fractions(size)
-                entries_at(point.time).setdefault(argument, []).append((point.x, point.y))
+                entries[find_frame(text)].setdefault(argument, []).append((point.x, point.y))
             except ValueError as error:
                 raise ArgumentError(argument, text, str(error)) from None
     for argument, texts in (("box", box), ("mask", mask)):
         for text in texts:
-            value, _, time = text.rpartition("@")
+            value = text.rpartition("@")[0]
             try:
-                frame_entries = entries_at(parse_time(time))
+                frame_entries = entries[find_frame(text)]
                 if argument in frame_entries:
                     raise ValueError(f"the frame has a {argument} already; give one")
                 frame_entries[argument] = (
@@ -69,7 +74,7 @@ def parse_corrections(
     redrawn = {}
     for text in redraw:
         try:
-            redrawn[frame_times[position_of(frame_times, parse_time(text))].index] = {"redraw": True, "detail": True}
+            redrawn[find_frame(text)] = {"redraw": True, "detail": True}
         except ValueError as error:
             raise ArgumentError("redraw", text, str(error)) from None
     return [
@@ -79,18 +84,12 @@ def parse_corrections(
 
 
 def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
-    """Return the mask in an image file, in any color on black or transparent, as run lengths."""
-    alpha = decode_mask(read_bytes(path), path, max_pixels).alpha
-    brightness = read_image(path, max_pixels).max(-1) if alpha is None or not alpha_is_mask([alpha]) else alpha
-    if brightness is not alpha and (values := decode_unchanged(read_bytes(path), path, max_pixels)).dtype == np.uint16:
-        brightness = values[..., :3].max(-1) if values.ndim == 3 else values  # 8 bits would lose small labels
-    height, width = brightness.shape
-    if size and brightness.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
+    """Return the mask in an image file as run lengths."""
+    mask = read_mask(Path(path), max_pixels)
+    height, width = mask.shape
+    if size and mask.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
         raise InputError(f"{path}: {width}x{height} but the video is {size[0]}x{size[1]}; give a mask of its shape")
-    relative = brightness / max(int(brightness.max()), 1)
-    if np.count_nonzero((relative > 0.1) & (relative < 0.9)) > relative.size / 2:
-        raise InputError(f"{path}: is a photograph, not a mask; paint the object on black")
-    return encode_rle((brightness > brightness.max() / 2).astype(np.uint8))
+    return encode_rle(mask.astype(np.uint8))
 
 
 def _parse_box(text: str, size: tuple[int, int] | None) -> tuple[float, ...]:

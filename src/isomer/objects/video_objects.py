@@ -143,7 +143,8 @@ def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
         )
     values = [frame.index if time.is_index else frame.time for frame in frame_times]
     if time.value > values[-1] + _MAX_DELAY:
-        raise ValueError(f"after the last frame, {last.index}, at {last.time:.2f} s")
+        hint = "; frames count from 0" * time.is_index
+        raise ValueError(f"after the last frame, {last.index}, at {last.time:.2f} s{hint}")
     if time.value < values[0] - (values[-1] - values[0]) / max(len(values) - 1, 1) / 2:
         first = frame_times[0]
         raise ValueError(f"before the first frame, {first.index}, at {first.time:.2f} s; count from the video's start")

@@ -8,7 +8,7 @@ from pathlib import Path
 from isomer.errors import InputError
 from isomer.media import open_frames
 from isomer.media.images.files import check_image_suffix, write_image
-from isomer.media.reading.sampling import SampledFrames
+from isomer.media.reading.sampling import select_frames
 from isomer.objects.contact_sheet import contact_sheet
 from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
@@ -50,7 +50,7 @@ def find_objects(
                 write_image(sheet, contact_sheet(opened.results.objects, opened.frames))
             return opened.results.objects.objects
     source = open_frames(video, options.max_pixels, fps=options.fps)
-    frames = SampledFrames(source, options.stride, options.start, options.end)
+    frames = select_frames(source, options.stride, options.start, options.end)
     with create_results(frames, options, progress) as results:
         if sheet is not None:
             write_image(sheet, contact_sheet(results.objects, frames))

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from isomer.errors import ArgumentError
 from isomer.flow import FlowEstimator
 from isomer.media import FrameSource, find_format, open_frames, output_paths
-from isomer.media.reading.sampling import SampledFrames
+from isomer.media.reading.sampling import resolve_timecode, select_frames
 from isomer.media.writing.formats import warn_unused_options
 from isomer.object_selector import format_point, parse_point, to_fractions
 from isomer.objects.video_objects import position_of
@@ -130,7 +130,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
         else:
             source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
-            frames = SampledFrames(source, stride, start, end)
+            frames = select_frames(source, stride, start, end)
         keep, drop = (_in_fractions(name, getattr(options, name), frames) for name in ("keep", "drop"))
         options = replace(options, keep=keep, drop=drop)
         paths = output_paths(frames, output, output_formats)
@@ -156,7 +156,7 @@ def _segment(frames: FrameSource, results: Results | None, options: VideoOptions
 def _segment_at(frames: FrameSource, text: str, options: VideoOptions, progress: bool) -> SegmentedFrames:
     """Yield the frames with the one object at a point."""
     try:
-        point = parse_point(text).in_fractions(frames.size)
+        point = parse_point(resolve_timecode(text, frames)).in_fractions(frames.size)
     except ValueError as error:
         raise ArgumentError("at", text, str(error)) from None
     with create_results(frames, options, progress) as results:
@@ -173,6 +173,7 @@ def _segment_at(frames: FrameSource, text: str, options: VideoOptions, progress:
 
 def _in_fractions(name: str, selectors: Sequence[str | int], frames: FrameSource) -> Sequence[str | int]:
     try:
-        return tuple(to_fractions(selector, frames.size) for selector in selectors)
+        resolved = (resolve_timecode(str(text), frames) if "@" in str(text) else text for text in selectors)
+        return tuple(to_fractions(selector, frames.size) for selector in resolved)
     except ValueError as error:
         raise ArgumentError(name, " ".join(map(str, selectors)), str(error)) from None

@@ -17,6 +17,7 @@ from isomer.errors import InputError
 from isomer.media.annotations.color_objects import ColorObjects, is_colored
 from isomer.media.annotations.mask_image import VOID, MaskImage, alpha_is_mask, decode_mask, is_lossy
 from isomer.media.frame_names import parse_frame_names
+from isomer.media.images.files import read_bytes, read_image
 from isomer.media.labels import LabelMap, object_ids
 from isomer.media.reading.video import VideoSource
 from isomer.media.segmented_frame import SegmentedFrame
@@ -154,6 +155,26 @@ class ImageMasks:
 
     def _decode(self, name: str) -> MaskImage:
         return decode_mask(self._read_image[name](), f"{self.path}: {name}", self._max_pixels)
+
+
+def read_mask(path: Path, max_pixels: int) -> NDArray[np.bool_]:
+    """Read all objects of one image as a mask [H, W]; unlike in a sequence, the brightest paint counts as white.
+
+    Raises:
+        InputError: The file is no image or a photograph.
+    """
+    data = read_bytes(path)
+    image = decode_mask(data, path, max_pixels)
+    alpha = image.alpha if alpha_is_mask([image.alpha]) else None
+    brightness = read_image(path, max_pixels).max(-1) if alpha is None else alpha
+    is_shaded = len(np.unique(brightness)) > _MAX_GRAY_IDS + 1  # by a soft brush, compression or a camera
+    if is_shaded or is_lossy(data) or (image.palette is not None and not image.begins_with_black):
+        values = brightness / max(int(brightness.max()), 1)
+        if is_shaded and np.count_nonzero((values > 0.1) & (values < 0.9)) > values.size / 2:
+            raise InputError(f"{path}: is a photograph, not a mask; paint the object on black")
+    else:
+        values = next(iter(ImageMasks(path, {path.stem: lambda: data}, Fraction(1), max_pixels))).probability
+    return np.asarray(values > values.max() / 2)
 
 
 def _find_colors(

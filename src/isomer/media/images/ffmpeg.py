@@ -90,10 +90,27 @@ def _decode_heif(data: bytes, max_pixels: int) -> NDArray[np.uint8]:
             assert isinstance(picture, VideoFrame)
             if picture.width * picture.height > max_pixels:
                 raise ValueError("an image beyond the limit")
-            rgb = RGBConverter(picture.width, picture.height)(picture)
-            return np.ascontiguousarray(FrameGeometry(picture, Cropping()).apply(rgb)[..., ::-1])
+            bgr = RGBConverter(picture.width, picture.height)(picture)[..., ::-1]
+            alpha = _decode_alpha(container, picture) if has_alpha_image(data) else None
+            return FrameGeometry(picture, Cropping()).apply(bgr if alpha is None else np.dstack((bgr, alpha)))
         grid = next((grid for grid in grids if "(default)" in grid[0].splitlines()[0]), grids[0])
         return _join_tiles(container, grid, max_pixels)
+
+
+def has_alpha_image(head: bytes) -> bool:
+    """Whether an AVIF or HEIC file names an auxiliary image with alpha."""
+    return b"cicp:systems:auxiliary:alpha\0" in head or b"hevc:2015:auxid:1\0" in head
+
+
+def _decode_alpha(container: InputContainer, picture: VideoFrame) -> NDArray[np.uint8] | None:
+    """Return the gray image that is stored behind a picture and has its size; None if there is none."""
+    for stream in container.streams.video[1:]:
+        if stream.format and stream.format.name.startswith("gray"):
+            container.seek(0)
+            gray = next(container.decode(stream))
+            if (gray.width, gray.height) == (picture.width, picture.height):
+                return np.asarray(gray.to_ndarray(format="gray"), np.uint8)
+    return None
 
 
 def _join_tiles(container: InputContainer, grid: re.Match[str], max_pixels: int) -> NDArray[np.uint8]:

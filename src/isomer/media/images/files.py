@@ -18,9 +18,9 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.files import atomic_path, report_write_errors
 from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_targa
-from isomer.media.images import png
+from isomer.media.images import png, tiff
 from isomer.media.images.color import SRGB, ColorSpace, Image16
-from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg
+from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
 from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
 
@@ -57,7 +57,9 @@ def read_bytes(path: str | Path, max_size: int = -1) -> bytes:
 def read_image(path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8]:
     """Read an image as contiguous uint8 sRGB [H, W, 3], turned upright by its EXIF orientation."""
     data = read_bytes(path)
-    image = _decode(data, cv2.IMREAD_COLOR, path, max_pixels)
+    straight = _decode_transparent_tiff(data, path, max_pixels)
+    mode = cv2.IMREAD_COLOR
+    image = _decode(data, mode, path, max_pixels) if straight is None else _reduce(straight, mode)
     return to_srgb(np.ascontiguousarray(image[..., ::-1], np.uint8), data, path)
 
 
@@ -67,7 +69,7 @@ def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_P
     if header := png.read_header(head):
         if not header.color_type & _PNG_ALPHA and b"tRNS" not in head:
             return None
-    elif detect_image(head) not in ("exr", "tiff") and head[8:12] != b"WEBP" and not may_be_targa(head):
+    elif not _may_have_alpha(head):
         return None
     stored = decode_unchanged(read_bytes(path), path, max_pixels)
     if stored.shape != (*shape[:2], 4) or stored.dtype.kind != "u":
@@ -102,7 +104,8 @@ def read_image16(path: str | Path, max_pixels: int = MAX_PIXELS) -> Image16:
     if has_profile(data):
         warnings.warn(f"{Path(path).parent}: images with a color profile become sRGB with 8 bits", stacklevel=2)
         return Image16(read_image(path, max_pixels) * np.uint16(257), SRGB)
-    stored = decode_unchanged(data, path, max_pixels)
+    straight = _decode_transparent_tiff(data, path, max_pixels)
+    stored = decode_unchanged(data, path, max_pixels) if straight is None else straight
     stored = stored if stored.dtype == np.uint16 else stored.astype(np.uint16) * np.uint16(257)
     channels = np.atleast_3d(stored)[..., 2::-1]
     image = np.ascontiguousarray(np.broadcast_to(channels[..., :3], (*stored.shape[:2], 3)), np.uint16)
@@ -216,6 +219,18 @@ def _decode(data: bytes, mode: int, path: str | Path, max_pixels: int) -> NDArra
     return image if mode == cv2.IMREAD_UNCHANGED else _reduce(image, mode)
 
 
+def _decode_transparent_tiff(data: bytes, path: str | Path, max_pixels: int) -> NDArray[Any] | None:
+    """Return a TIFF with alpha as BGRA, not premultiplied; None for any other image."""
+    is_premultiplied = tiff.has_premultiplied_alpha(data)
+    stored = None if is_premultiplied is None else decode_unchanged(data, path, max_pixels)
+    if stored is None or stored.shape[2:] != (4,) or stored.dtype not in (np.uint8, np.uint16):
+        return None
+    if is_premultiplied or stored.dtype == np.uint8:  # libtiff multiplies all colors of 8 bits by alpha
+        colors = np.ascontiguousarray(stored[..., :3])
+        stored[..., :3] = cv2.divide(colors, np.dstack([stored[..., 3]] * 3), scale=np.iinfo(stored.dtype).max)
+    return stored
+
+
 def _reduce(image: NDArray[Any], mode: int) -> NDArray[np.uint8]:
     """Return an image, BGR or BGRA, as OpenCV decodes it in a mode: uint8 gray or BGR."""
     levels = image if image.dtype == np.uint8 else np.asarray(image >> 8, np.uint8)
@@ -236,6 +251,16 @@ def _stored_size(head: bytes) -> tuple[int, int] | None:
         return header.width, header.height
     readers = (_jpeg_size, _bmp_size, _webp_size, _tiff_size, _netpbm_size)
     return next((size for read_size in readers if (size := read_size(head))), None)
+
+
+def _may_have_alpha(head: bytes) -> bool:
+    """Whether an image other than a PNG may have alpha, which only decoding it again tells."""
+    kind = detect_image(head)
+    if kind == "dpx":
+        return head[800:801] in (b"\x33", b"\x34")  # the descriptor is 51 or 52: RGBA or ABGR (SMPTE 268M)
+    if kind == "heif":
+        return has_alpha_image(head)
+    return kind in ("exr", "jpeg2000", "tiff") or head[8:12] == b"WEBP" or may_be_targa(head)
 
 
 def _may_be_turned(head: bytes) -> bool:

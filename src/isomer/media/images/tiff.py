@@ -1,8 +1,9 @@
-"""Encoding of 16-bit TIFF images by OpenCV, with additional directory entries (TIFF 6.0)."""
+"""The directory entries of TIFF 6.0 that OpenCV neither writes nor reads; it encodes and decodes the pixels."""
 
 from __future__ import annotations
 
 import struct
+from contextlib import suppress
 from fractions import Fraction
 from typing import Any
 
@@ -45,3 +46,17 @@ def encode(
     packed = b"".join(struct.pack("<HHI4s", *entries[tag]) for tag in sorted(entries))
     head = _MAGIC + struct.pack("<I", directory)
     return b"".join((head, data[8:], resolutions, struct.pack("<H", len(entries)), packed, bytes(4), _SIGNATURE))
+
+
+def has_premultiplied_alpha(data: bytes) -> bool | None:
+    """Whether the colors of a TIFF are multiplied by its alpha; None if it states no alpha or is no TIFF."""
+    order = {_MAGIC: "<", b"MM\0*": ">"}.get(data[:4])
+    if order is None:
+        return None
+    with suppress(struct.error):  # the decoder reports damage
+        (start,) = struct.unpack_from(f"{order}I", data, 4)
+        (count,) = struct.unpack_from(f"{order}H", data, start)
+        for tag, _, length, value in struct.iter_unpack(f"{order}HHIH2x", data[start + 2 : start + 2 + 12 * count]):
+            if tag == _EXTRA_SAMPLES and length == 1:
+                return {_PREMULTIPLIED: True, _STRAIGHT: False}.get(value)
+    return None

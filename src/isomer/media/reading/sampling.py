@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import math
+import warnings
 from collections.abc import Iterator
 from dataclasses import replace
 from fractions import Fraction
 from functools import cached_property
 from itertools import islice
 
-from isomer.errors import ArgumentError, InputError
+from isomer.errors import ArgumentError, ArgumentWarning, InputError
 from isomer.media.frame import (
     Frame,
     FrameSource,
@@ -20,7 +21,9 @@ from isomer.media.frame import (
     pixel_aspect,
     seek_frames,
 )
+from isomer.media.frame_names import parse_frame_names
 from isomer.media.reading.audio import AudioSource
+from isomer.media.reading.folder import FolderSource
 from isomer.media.reading.timestamps import advance_timecode
 from isomer.object_selector import FrameReference, parse_time
 
@@ -131,6 +134,38 @@ class SampledFrames:
         if selection and not count and (total := self._source.count):
             return f"{problem}; it is {float(total / self.fps):.1f} s long, with frames 0 to {total - 1}"
         return f"{problem}; motion needs at least two"
+
+
+def select_frames(source: FrameSource, stride: int, start: str | int | None, end: str | int | None) -> SampledFrames:
+    """Return the frames that a user asks for, with a warning if an index looks like the number in an image's name."""
+    frames = SampledFrames(source, stride, start, end)
+    indices = {name: int(value) for name, value in (("start", start), ("end", end)) if value and str(value).isdecimal()}
+    if indices and isinstance(source, FolderSource):
+        names = parse_frame_names(file.stem for file in source.files)
+        numbers = [names[file.stem].number for file in source.files]
+        for option, index in indices.items():
+            if numbers[0] > 1 and index in numbers:  # as in visual effects, where shots begin with 1001
+                position = numbers.index(index)
+                problem = (
+                    f"counts frames from 0, whatever their names; for {source.files[position].name} give {position}"
+                )
+                warnings.warn(ArgumentWarning(option, problem), stacklevel=2)
+    return frames
+
+
+def resolve_timecode(text: str, source: FrameSource) -> str:
+    """Return a time, or anything that ends in `@time`, with the frame's index in place of a timecode of the video.
+
+    Raises:
+        ValueError: The time is invalid.
+    """
+    while isinstance(source, SampledFrames):  # the timecode of an excerpt is that of its own first frame
+        source = source._source
+    rest, separator, time = text.rpartition("@")
+    reference = parse_time(time)
+    if reference.timecode is None:
+        return text
+    return f"{rest}{separator}{reference.resolve(float(source.fps), get_timecode(source)).value}"
 
 
 def _locate(option: str, value: str | int, source: FrameSource) -> FrameReference:

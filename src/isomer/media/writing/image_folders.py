@@ -26,7 +26,7 @@ class ImageFolderWriter(FrameWriter):
     """Writes images to a folder, named after their frames.
 
     Images of an earlier run that are not written again are removed in the end. Other files stay, with a warning at the
-    start if there are images among them. If several runs share a folder, all images stay.
+    start if there are images among them.
     """
 
     def __init__(
@@ -36,15 +36,13 @@ class ImageFolderWriter(FrameWriter):
         transaction: FileTransaction,
         suffix: str,
         encode: Callable[[Any], bytes],
-        *,
-        is_shared: bool = False,
     ) -> None:
-        self._suffix, self._encode, self._is_shared = suffix, encode, is_shared
+        self._suffix, self._encode = suffix, encode
         super().__init__(path, source, transaction)
 
     def _open(self, resources: ExitStack) -> None:
         self._folder = self._transaction.folder(self.path)
-        self._obsolete: set[str] = set() if self._is_shared else self._find_earlier_images()
+        self._obsolete = self._find_earlier_images()
 
     def _find_earlier_images(self) -> set[str]:
         """Return the names of the images of an earlier run, and warn of others."""
@@ -71,14 +69,13 @@ def open_png_folder(
     transaction: FileTransaction,
     *,
     encode: Callable[[Any], bytes] = encode_image,
-    is_shared: bool = False,
 ) -> ImageFolderWriter:
     """Open a folder of PNGs."""
 
     def encode_signed(image: Pixels) -> bytes:
         return png.add_signature(encode(image))
 
-    return ImageFolderWriter(path, source, transaction, ".png", encode_signed, is_shared=is_shared)
+    return ImageFolderWriter(path, source, transaction, ".png", encode_signed)
 
 
 def open_png16_folder(path: Path, source: Source, transaction: FileTransaction) -> ImageFolderWriter:
