@@ -12,10 +12,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.errors import brief, require
+from isomer.errors import InputError, brief, require
 from isomer.model.weights import find_int8_graph
 from isomer.runtime.cache import get_network_folder
 from isomer.runtime.devices import Runtime
+from isomer.runtime.download import add_weights, fetch_weights
 from isomer.runtime.machine import report_lack_of_memory
 from isomer.weights import NETWORKS
 
@@ -42,11 +43,15 @@ def load_network(
         is_static: Whether to compile it for each shape of the inputs: a quarter faster, if these rarely change.
 
     Raises:
+        InputError: The weights cannot be downloaded, or their license rules out the runtime's commercial use.
         MissingPackageError: The backend is not installed.
     """
     spec = NETWORKS[name]
-    path = spec.locate(f"{part}.onnx")
-    assert path, f"{name} has no part {part}"
+    if runtime.commercial and not spec.license.allows_commercial_use:
+        raise InputError(f"{name}: these weights are not for commercial use; leave out commercial=True")
+    graph = spec.locate(f"{part}.onnx")
+    assert graph, f"{name} has no part {part}"
+    path = add_weights(graph.read_bytes(), fetch_weights(spec.hub)[1]) if spec.hub else graph
     is_reduced = runtime.precision != "float"
 
     def load(target: Runtime) -> NetworkFunction:
@@ -111,7 +116,9 @@ def _note_missing_device(device: str) -> None:
     _log.warning("%s: not available in OpenVINO or ONNX Runtime; the processor runs the smaller networks", device)
 
 
-def _load_in_openvino(path: Path, device: str, threads: int | None, is_static: bool, is_half: bool) -> NetworkFunction:
+def _load_in_openvino(
+    path: Path | bytes, device: str, threads: int | None, is_static: bool, is_half: bool
+) -> NetworkFunction:
     from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
 
     settings: dict[str, object] = {}
@@ -126,9 +133,9 @@ def _load_in_openvino(path: Path, device: str, threads: int | None, is_static: b
     else:
         settings["INFERENCE_PRECISION_HINT"] = "f16" if is_half else "f32"
     lock = Lock()  # a request runs one inference at a time
-    is_int8 = path.suffix == ".xml"
+    is_int8 = isinstance(path, Path) and path.suffix == ".xml"
     is_slow_to_compile = is_int8 or device != "cpu"
-    cache_folder = get_network_folder(path, ("openvino",)) if is_slow_to_compile else None
+    cache_folder = get_network_folder(path, ("openvino",)) if is_slow_to_compile and isinstance(path, Path) else None
 
     @lru_cache(maxsize=4)
     def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
@@ -148,7 +155,7 @@ def _load_in_openvino(path: Path, device: str, threads: int | None, is_static: b
     return run
 
 
-def _load_in_onnxruntime(path: Path, device: str, threads: int | None) -> NetworkFunction:
+def _load_in_onnxruntime(path: Path | bytes, device: str, threads: int | None) -> NetworkFunction:
     from isomer.runtime.onnx_core import open_session
 
     session = open_session(path, device, threads)

@@ -28,7 +28,13 @@ class HubFile(NamedTuple):
     repository: str
     revision: str  # hash of the commit
     name: str
+    size: int  # in bytes
     sha256: str
+
+    @property
+    def url(self) -> str:
+        """Address for a browser."""
+        return f"https://huggingface.co/{self.repository}/resolve/{self.revision}/{self.name}"
 
 
 @dataclass(frozen=True)
@@ -43,7 +49,7 @@ class NetworkSpec:
             the graph then finds its weights; for OpenVINO an `_int8.xml` with its `.bin`.
         size: The network is made for inputs of about `size` x `size` pixels.
         precisions: Number formats in which it is accurate enough.
-        hub: Where weights that are not in the package come from.
+        hub: Where the weights of its graph come from, if they are not in the package.
     """
 
     name: str
@@ -117,6 +123,20 @@ NETWORKS = {
             NON_COMMERCIAL,
             _name_files("correction_", "encoder.onnx", "decoder.onnx"),
             384,
+        ),
+        NetworkSpec(
+            "detr",
+            "finds and names objects",
+            APACHE,
+            ("detr.onnx",),
+            480,
+            hub=HubFile(
+                "facebook/detr-resnet-50",
+                "1d5f47bd3bdd2c4bbfa585418ffe6da5028b4c0b",
+                "model.safetensors",
+                166_587_896,
+                "830f5e2eeaada8c8c8281779dcc8ab12833972eb8514ed0a35be6c1d4420ad81",
+            ),
         ),
         # In bfloat16 its flow would differ by 0.1 pixels.
         NetworkSpec("raft_small", "estimates optical flow", BSD, ("raft_small.onnx",), 300),
