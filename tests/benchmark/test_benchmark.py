@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
 import sys
 import time
 from datetime import timedelta
@@ -211,9 +210,15 @@ def test_video_with_one_frame_is_refused(scene: Scene, tmp_path: Path, capsys: p
     assert "one.mp4: has only one frame; motion needs at least two" in capsys.readouterr().err
 
 
-def test_fusion_benchmark_runs() -> None:
-    script = Path(__file__).parents[2] / "benchmarks" / "fusion.py"
-    command = [sys.executable, script, "--encoders", "mobilenet_v2", "--sizes", "64", "--attentions", "fused"]
-    process = subprocess.run([*command, "--repeats", "1"], capture_output=True, text=True, check=True)
-    rows = [line for line in process.stdout.splitlines() if line.startswith("| mobilenet_v2")]
+def test_fusion_benchmark_runs(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    """In this process, because each new one would import PyTorch; the settings of PyTorch stay."""
+    import fusion
+
+    monkeypatch.setattr(fusion, "_measure_in_new_process", fusion.measure)
+    monkeypatch.setattr(torch, "set_num_threads", lambda _: None)
+    monkeypatch.setattr(torch.backends.mha, "set_fastpath_enabled", lambda _: None)
+    options = ["--encoders", "mobilenet_v2", "--sizes", "64", "--attentions", "fused", "--repeats", "1"]
+    monkeypatch.setattr(sys, "argv", ["fusion.py", *options])
+    fusion.main()
+    rows = [line for line in capsys.readouterr().out.splitlines() if line.startswith("| mobilenet_v2")]
     assert [row.split("|")[4].strip() for row in rows] == ["isomer", "vanilla"]
