@@ -18,7 +18,7 @@ import pytest
 import isomer
 from isomer.cli.main import main
 from isomer.doctor import installation, self_test
-from isomer.doctor.machine import check_gpu
+from isomer.doctor.machine import check_cache, check_gpu
 from isomer.doctor.result import CheckResult, CheckState
 from isomer.errors import how_to_install
 from isomer.media import OUTPUT_FORMATS
@@ -67,9 +67,7 @@ def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     assert f"opencv    {cv2.__version__}" in text
 
 
-def test_json_report_has_details(capsys: Capture, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))  # other workers write to the common one
-    cache = tmp_path / "isomer"
+def test_json_report_has_details(capsys: Capture, cache: Path) -> None:
     output = report(capsys)
     assert output["isomer"] == isomer.__version__
     findings = output["findings"]
@@ -80,8 +78,15 @@ def test_json_report_has_details(capsys: Capture, tmp_path: Path, monkeypatch: p
             assert findings[name]["details"]["similarity"] >= 0.99
             assert findings[name]["details"]["difference"] <= 0.004  # of 8-bit integers
     assert findings["cache"]["details"]["folder"] == str(cache)
-    assert findings["cache"]["details"]["bytes"] == sum(f.stat().st_size for f in cache.rglob("*") if f.is_file())
     assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()
+
+
+def test_the_size_of_the_cache_is_that_of_all_its_files(tmp_path: Path, monkeypatch: Patch) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    for name, size in (("a", 100), ("b", 23)):
+        (tmp_path / "isomer" / name).mkdir(parents=True)
+        (tmp_path / "isomer" / name / "network").write_bytes(bytes(size))
+    assert check_cache().details["bytes"] == 123
 
 
 def test_stored_maps_match_the_rendered_scene() -> None:
