@@ -13,6 +13,7 @@ from isomer.training.augmentation import (
     motion_blur_kernel,
     random_crop,
     random_object_point,
+    reflect,
     warp_flow,
     warp_image,
 )
@@ -112,3 +113,25 @@ def test_crop_around_the_object_contains_it(seed: int, x: int, y: int) -> None:
     column, row, _ = random_crop(rng, (320, 180), (54, 96), random_object_point(rng, mask)) @ (x, y, 1)
     assert 0 <= column < 54
     assert 0 <= row < 96
+
+
+@given(seeds)
+def test_a_reflection_is_in_the_frames_but_not_in_the_mask(seed: int) -> None:
+    mask = np.zeros((100, 80), np.uint8)
+    mask[20:60, 20:60] = 255
+    frame = np.dstack([mask] * 3)
+    first, second, new_mask = reflect(np.random.default_rng(seed), frame, frame, mask)
+    level = np.flatnonzero(new_mask.any(1))[-1] + 1
+    assert 45 <= level < 60
+    assert (new_mask[:level] == mask[:level]).all()
+    for image in (first, second):
+        assert (image[:level] == frame[:level]).all()
+        water = image[level + 8 : level + 16]
+        assert water[:, 32:48].mean() > water[:, :6].mean() + 50
+
+
+def test_an_object_that_the_frame_cuts_has_no_reflection() -> None:
+    mask = np.zeros((100, 80), np.uint8)
+    mask[20:, 20:60] = 255
+    frame = np.dstack([mask] * 3)
+    assert (reflect(np.random.default_rng(0), frame, frame, mask)[2] == mask).all()
