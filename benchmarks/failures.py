@@ -1,4 +1,4 @@
-"""The worst frames of a dataset with masks: a table, and an image of them.
+"""The frames of a dataset in which Isomer's masks are worst: a table, and an image of them.
 
     python benchmarks/failures.py davis-dev
     python benchmarks/failures.py video/sbi2015 --unknown 170
@@ -25,7 +25,7 @@ from isomer.datasets.masks import MaskValues
 from isomer.datasets.sequences import VideoSequence
 from isomer.media.frame_names import parse_frame_names
 from isomer.media.images.files import read_image, write_image
-from isomer.options import QualityPreset
+from isomer.options import QUALITY_PRESETS
 
 
 class Result(NamedTuple):
@@ -46,7 +46,7 @@ class Result(NamedTuple):
 def results(sequence: VideoSequence, segmenter: Segmenter) -> Iterator[Result]:
     """Segment a sequence and yield the result of each frame with an annotated object."""
     for video in videos(sequence):
-        for path, result in zip(video, segmenter(map(read_image, video)), strict=True):
+        for path, result in zip(video, segmenter([read_image(path) for path in video]), strict=True):
             if path.stem not in sequence.masks:
                 continue
             truth, mask = sequence.mask(path), result.mask()
@@ -86,14 +86,14 @@ def main() -> None:
     parser.add_argument("dataset", type=Path, help="dataset with masks")
     parser.add_argument("--background", type=int, nargs="+", help="mask values of the background")
     parser.add_argument("--unknown", type=int, nargs="+", help="mask values of unknown pixels")
-    parser.add_argument("--model", default=QualityPreset.model, help="model name or file")
-    parser.add_argument("--views", type=int, default=1, help="average N predictions per frame")
+    parser.add_argument("--quality", choices=tuple(QUALITY_PRESETS), default="default", help="quality preset")
+    parser.add_argument("--model", help="model name or file (default: that of the preset)")
     parser.add_argument("--count", type=int, default=10, help="number of frames in the image")
     parser.add_argument("--each", type=int, default=3, help="maximum number of frames per sequence")
     parser.add_argument("-o", dest="out", type=Path, default=Path("failures.png"), help="output image")
     arguments = parser.parse_args()
     values = MaskValues.parse(arguments.background, arguments.unknown)
-    segmenter = Segmenter(arguments.model, views=arguments.views, key_interval=1, smoothing=0, detail=0)
+    segmenter = Segmenter(arguments.model, quality=arguments.quality)
 
     worst: list[Result] = []
     print("| sequence | frames | mean J | worst frame | J |\n| --- | --- | --- | --- | --- |")

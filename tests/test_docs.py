@@ -138,6 +138,18 @@ def test_python_examples_import_existing_names(page) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES)
+def test_options_in_sentences_exist(page) -> None:
+    """Each `--option` outside the code blocks is one of a command, or of a script in benchmarks."""
+    (commands,) = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
+    known = {flag for command in commands.choices.values() for flag in command._option_string_actions}
+    for script in (ROOT / "benchmarks").glob("*.py"):
+        known |= set(re.findall(r'"(--[\w-]+)"', script.read_text(encoding="utf-8")))
+    text = re.sub(r"^```.*?^```$", "", (ROOT / page).read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+    named = {flag for code in re.findall(r"`([^`]+)`", text) for flag in re.findall(r"(?<!\S)--[a-z][\w-]*", code)}
+    assert named - known == set()
+
+
+@pytest.mark.parametrize("page", PAGES)
 def test_shell_examples_are_valid_commands(page, capsys) -> None:
     """The parser accepts each `isomer ...` in a shell block."""
     for block in code_blocks(page, "sh", "bash", "console"):

@@ -142,7 +142,8 @@ def test_commands_in_the_readme_table_work(command: str, tmp_path: Path, monkeyp
     write_clip(SceneSource(draw_scene(np.random.default_rng(0), (128, 96)), 4), tmp_path / "clip.mp4")
     cv2.imwrite(str(tmp_path / "beach.jpg"), np.full((60, 80, 3), 200, np.uint8))
     monkeypatch.chdir(tmp_path)
-    assert main([*shlex.split(command)[1:], "--size", "64", "-q"]) == 0
+    words = shlex.split(command)[1:]
+    assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "64"])]) == 0
 
 
 def test_install_commands_match_the_source_of_isomer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

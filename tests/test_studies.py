@@ -1,4 +1,4 @@
-"""The scripts benchmarks/study.py and benchmarks/calibration.py."""
+"""The script benchmarks/study.py."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import sys
 from pathlib import Path
 from types import ModuleType
 
-import calibration
 import numpy as np
 import pytest
 
@@ -66,15 +65,3 @@ def test_variants_are_valid_configs(study) -> None:
     assert common_config.validation is None  # nothing is selected on the held-out sequences
     configs = [study.load_config(config_file, [*study.COMMON, *changes]) for changes in study.VARIANTS.values()]
     assert all(a != b for i, a in enumerate(configs) for b in configs[:i])
-
-
-def test_correct_predictions_are_calibrated() -> None:
-    annotation = np.arange(12).reshape(3, 4) % 3 == 0
-    scores = calibration.SequenceScores()
-    for probability in (annotation.astype(np.float32), np.where(annotation, 0.65, 0.35).astype(np.float32)):
-        scores.step(probability, annotation)
-    assert scores.everywhere.error() == pytest.approx(0.35 / 2, abs=0.01)  # half of the pixels are 0.35 off
-    by_threshold = dict(zip(calibration._THRESHOLDS, scores.scores().tolist(), strict=True))
-    assert by_threshold[0.5] == [100, 100]
-    assert by_threshold[0.2][0] == pytest.approx(100 * (1 + 1 / 3) / 2)  # everything, then the object
-    assert by_threshold[0.8][0] == pytest.approx(50)  # nothing, then the object
