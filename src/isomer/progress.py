@@ -42,6 +42,11 @@ class Progress:
             rate = self._done / (now - self._start)
             self.write(f"{self._prefix}{self._done}{total} {self._unit}s, {rate:.1f} {self._unit}s/s")
 
+    def advance_to(self, fraction: float) -> None:
+        """Count steps until this fraction of them is done."""
+        while self._done < int(fraction * (self._total or 0)):
+            self.step()
+
     def report(self, done: int, total: int) -> None:
         """Count one more step of a part of the work, which is step `done` of its `total`."""
         self._bar.total = self._total = self._done + 1 + total - done

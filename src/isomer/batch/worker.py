@@ -26,11 +26,14 @@ from isomer.media import (
     open_frames,
 )
 from isomer.media.reading.sampling import SampledFrames
+from isomer.networks.detector import load_detector
 from isomer.objects.tracked_object import FrameTime
 from isomer.options import SegmenterOptions
 from isomer.pipeline import identify_objects, read_results, segment_frames, write_outputs
 from isomer.pipeline.outputs import SegmentedFrames
+from isomer.pipeline.store import create_results
 from isomer.results import Results
+from isomer.runtime import Runtime
 from isomer.segment import Segmenter
 
 _log = logging.getLogger(__name__)
@@ -100,6 +103,9 @@ class BatchWorker:
         options = self._options
         preset = options.preset_values
         try:
+            if options.uses_detector:
+                load_detector(Runtime.from_options(options))
+                return
             self._flow = RecordingFlow(create_flow(str(preset.flow)), preset.key_interval)
             self._segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"flow": self._flow})
         except InputError:
@@ -126,6 +132,9 @@ class BatchWorker:
         """Segment a video, unless it needs sharding."""
         options = self._options
         frames = self._open(video)
+        if options.uses_detector:
+            with create_results(frames, options, only_selected=True) as results:
+                return self._write(video, frames, read_results(frames, results, options))
         can_split = options.preset_values.passes == 1 and options.start is None and options.end is None
         if can_split and 0 < options.shard < (frames.count or 0):
             return NeedsSharding(frames.count or 0)

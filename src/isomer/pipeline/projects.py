@@ -21,6 +21,7 @@ from isomer.media.annotations.pairing import pair_with_video
 from isomer.media.annotations.source import open_masks
 from isomer.media.labels import resize_labels
 from isomer.media.reading.sampling import SampledFrames
+from isomer.object_selector import list_names
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects, tracking_size
@@ -77,6 +78,7 @@ def open_project(
     """
     path, options = Path(path), options or VideoOptions()
     project = read_project(path)
+    _check_weights(options, project)
     refuse_other_results(options, project, _FIXED)
     frames = _open_video(video or path.parent / project.video, project, options, image16)
     with _open_results(path, project, frames, progress) as stored:
@@ -116,6 +118,7 @@ def add_corrections(
     """
     path, options = Path(path), options or VideoOptions()
     before = read_project(path)
+    _check_weights(options, before)
     if undo and not before.corrections:
         raise InputError(f"{path}: has no correction to undo")
     kept = before.corrections[:-1] if undo else before.corrections
@@ -172,10 +175,21 @@ def create_project_from_masks(
 
 def refuse_other_results(options: VideoOptions, project: Project, names: Sequence[str]) -> None:
     """Raise an error if an option of these names has neither its default nor the value of the project."""
-    values, defaults, stored = (group.as_dict(VideoOptions) for group in (options, VideoOptions(), project.options))
+    groups = options, VideoOptions(commercial=options.commercial), project.options
+    values, defaults, stored = (group.as_dict(VideoOptions) for group in groups)
     for name in names:
         if values[name] not in (defaults[name], stored[name]):
             raise ArgumentError(name, values[name], "cannot change in a project file; leave it out")
+
+
+def _check_weights(options: VideoOptions, project: Project) -> None:
+    """Raise an error if the options ask for names or terms that the stored results lack."""
+    if options.commercial and not project.options.commercial:
+        problem = "the project was made without it; create it again with isomer objects --commercial"
+        raise ArgumentError("commercial", "", problem)
+    if not project.options.uses_detector and options.uses_detector:
+        argument = next((name for name in ("keep", "drop") if list_names(getattr(options, name))), "names")
+        raise ArgumentError(argument, "", "the project has no names; create it again with isomer objects --names")
 
 
 class _ProjectFrames(SampledFrames):
@@ -239,6 +253,7 @@ def _apply(
     """Return a copy of results with the corrections of a project; the IDs of those from `new` on are checked."""
     common = _count_common(stored, project)
     results = stored.at_step(common).copy()
+    options = replace(options, commercial=project.options.commercial)
     with open_session(frames, results, options) as session:
         for number, correction in enumerate(project.corrections[common:], start=common):
             if new is not None and number >= new:

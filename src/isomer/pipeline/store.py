@@ -8,9 +8,11 @@ from contextlib import closing
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame, FrameSource
+from isomer.networks.detector import load_detector
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.pipeline.detection import detect_to_results
 from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
@@ -45,9 +47,24 @@ def segment_to_results(
         _identify(store(), results)
 
 
-def create_results(frames: FrameSource, options: VideoOptions, progress: bool = False) -> Results:
-    """Load the model and segment a video into temporary results; `progress` shows a bar on standard error."""
-    results, segmenter = Results(threshold=options.threshold), Segmenter(**options.as_dict(SegmenterOptions))
+def create_results(
+    frames: FrameSource, options: VideoOptions, progress: bool = False, *, only_selected: bool = False
+) -> Results:
+    """Load the networks and segment a video into temporary results.
+
+    Args:
+        frames: Frames of the video.
+        options: Options of the segmentation.
+        progress: Whether to show a bar on standard error.
+        only_selected: Whether the results may lack the objects that outputs with these options do not show.
+    """
+    results = Results(threshold=options.threshold)
+    if options.uses_detector:
+        load_detector(Runtime.from_options(options))  # its download has a bar of its own
+        with Progress(frames.count, "frame", shown=progress) as bar:
+            detect_to_results(frames, results, options, on_progress=bar.advance_to, only_selected=only_selected)
+        return results
+    segmenter = Segmenter(**options.as_dict(SegmenterOptions))
     with Progress(frames.count, "frame", shown=progress) as bar:
         counted = FramesWithProgress(frames, options.preset_values.passes, progress)
         segment_to_results(segmenter, counted, results, lambda _: bar.step())

@@ -144,6 +144,10 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
 
 def _segment(frames: FrameSource, results: Results | None, options: VideoOptions, progress: bool) -> SegmentedFrames:
     """Yield the frames of stored results, or of the network if there are none."""
+    if results is None and options.uses_detector:
+        with create_results(frames, options, progress, only_selected=True) as detected:
+            yield from _segment(frames, detected, options, progress)
+        return
     segmenter = Segmenter(**options.as_dict(SegmenterOptions)) if results is None else None
     with Progress(frames.count, "frame", shown=progress) as bar:
         if segmenter:

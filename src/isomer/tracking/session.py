@@ -133,6 +133,14 @@ class Session:
         self.results.commit(is_complete=False)
         self._restart()
 
+    def tracker_at(self, position: int) -> Tracker:
+        """Return the tracker of a frame's shot, for a proposer that needs its frames or features."""
+        return self._open_tracker(position)
+
+    def track_proposal(self, prompts: Sequence[Prompt]) -> Iterator[int]:
+        """Carry one object's prompts through their shot at once, so that the next proposal can depend on its masks."""
+        return self._run_task(prompts, set())
+
     def track(self) -> Iterator[int]:
         """Carry all new prompts through their shots, outward; yield the position of each frame once it is stored.
 
