@@ -182,14 +182,14 @@ class SegmenterOptions(OptionGroup):
     )
     passes: int | None = option(
         None,
-        "readings of the video; 2: a larger network corrects the masks, 3: SAM 2 also redraws them",
+        "better masks in more time; 2 removes passers-by, 3 also adds missing parts and exact outlines",
         kind=int,
         choices=(1, 2, 3),
         default_text=_preset_text("passes"),
     )
     precision: str | None = option(
         None,
-        "int8: nearly twice as fast in OpenVINO, edges differ slightly; float: full precision",
+        "int8: up to twice as fast in OpenVINO, edges differ slightly; float: full precision",
         kind=str,
         choices=PRECISIONS,
         metavar="P",

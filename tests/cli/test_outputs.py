@@ -11,6 +11,7 @@ import numpy as np
 import pytest
 
 from isomer.cli.main import main
+from isomer.pipeline import Summary
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
 
@@ -95,6 +96,27 @@ def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
 ) -> None:
     assert main(["clip.mp4", "--start", "1", "--end", "2", "--size", "64"]) == 0
     assert "numbers alone are frame indices; for seconds, write --start 1s --end 2s" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("words", "remedies"),
+    [
+        ("clip.mp4", ["--quality best", "isomer objects clip.mp4"]),
+        ("clip.mp4 --quality best", ["isomer objects clip.mp4"]),
+        ("clip.mp4 --keep 1", ["--quality best"]),
+        ("clip.mp4 --at 0.3,0.7@0", []),
+        ("clip.mp4 --commercial", []),
+        ("clip.isomer.json", ["isomer correct clip.isomer.json --add"]),
+    ],
+)
+def test_hints_name_the_remedies_that_are_left(
+    words: str, remedies: list[str], folder: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    (folder / "clip.isomer.json").touch()
+    monkeypatch.setattr("isomer.pipeline.segment_video", lambda *_, **__: Summary(outputs=[], frames=3, seconds=1))
+    assert main(words.split()) == 0
+    assert len(caplog.messages) == len(remedies)
+    assert all(remedy in hint for remedy, hint in zip(remedies, caplog.messages, strict=True))
 
 
 def test_image_argument_gets_a_hint_to_use_background(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -22,56 +22,69 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "retry-failed quiet",
         "quality flow max-step key-interval passes precision edges batch ahead fill-holes min-area grow shrink "
         "feather objects keep drop background fit premultiplied audio no-audio max-pixels json verbose",
+        "format start end fps crop detail help-all",
     ),
     "benchmark": (
         "video model size backend device key-interval batch against frames repeats rounds json plot",
         "quality flow max-step views smoothing passes precision edges ahead quiet verbose",
+        "overwrite crop detail help-all",
     ),
-    "completion": ("", "quiet verbose"),
+    "completion": ("", "quiet verbose", "help-all"),
     "convert": (
         "to video fps threshold",
-        "output fill-holes min-area grow shrink feather background fit premultiplied audio no-audio max-pixels "
-        "quiet verbose",
+        "output fill-holes min-area grow shrink feather background fit premultiplied audio no-audio max-pixels quiet "
+        "verbose",
+        "overwrite format help-all",
     ),
-    "correct": ("", "add remove box mask object undo max-pixels json quiet verbose"),
+    "correct": ("", "add remove box mask object undo max-pixels json quiet verbose", "redraw help-all"),
     "demo": (
         "port no-browser model size backend device key-interval views smoothing queue upload-mib upload-seconds "
         "frames pixels job-seconds retention-seconds storage-mib connections",
         "quality flow max-step passes precision edges batch ahead threshold objects audio no-audio quiet verbose",
+        "detail help-all",
     ),
-    "doctor": ("", "json quiet verbose"),
-    "evaluate": ("protocol measures sequences missing save plots summary workers", "max-pixels quiet verbose"),
-    "export": ("format raw int8", "max-pixels quiet verbose"),
+    "doctor": ("", "json quiet verbose", "help-all"),
+    "evaluate": (
+        "protocol measures sequences missing save plots summary workers",
+        "max-pixels quiet verbose",
+        "background unknown overwrite help-all",
+    ),
+    "export": ("format raw int8", "max-pixels quiet verbose", "overwrite help-all"),
     "live": (
         "show seconds model size backend device",
         "quality flow views precision edges threshold fill-holes min-area grow shrink feather output objects "
         "background fit premultiplied max-pixels quiet verbose",
+        "overwrite format start end fps crop detail help-all",
     ),
-    "models": ("", "quiet verbose"),
+    "models": ("", "quiet verbose", "help-all"),
     "objects": (
         "",
         "sheet quality model size backend device flow max-step key-interval views smoothing passes precision batch "
         "ahead threshold stride max-pixels json quiet verbose",
+        "start end fps crop detail overwrite help-all",
     ),
     "predict": (
         "model size backend device key-interval views smoothing",
         "sequences quality flow max-step passes precision edges batch ahead max-pixels json quiet verbose",
+        "crop detail help-all",
     ),
-    "prepare": ("layout stills split background unknown flow jobs", "steps max-pixels quiet verbose"),
-    "prune": ("model output tolerance batches part half", "quiet verbose"),
+    "prepare": ("layout stills split background unknown flow jobs", "steps max-pixels quiet verbose", "help-all"),
+    "prune": ("model output tolerance batches part half", "quiet verbose", "overwrite help-all"),
     "segment": (
         "output model size backend device threshold stride key-interval views smoothing objects quiet",
         "quality flow max-step passes precision edges batch ahead fill-holes min-area grow shrink feather keep drop "
         "background fit premultiplied audio no-audio max-pixels json verbose",
+        "format start end fps crop detail at overwrite help-all",
     ),
     "serve": (
         "host port data token-file name model size backend device key-interval views smoothing queue upload-mib "
         "upload-seconds frames pixels job-seconds retention-seconds storage-mib connections",
         "root-path forwarded-allow-ips quality flow max-step passes precision edges batch ahead threshold objects "
         "audio no-audio quiet verbose",
+        "detail help-all",
     ),
-    "synth": ("cutouts backgrounds size frames count masks seed", "quiet verbose"),
-    "train": ("resume dry-run", "quiet verbose"),
+    "synth": ("cutouts backgrounds size frames count masks seed", "quiet verbose", "overwrite help-all"),
+    "train": ("resume dry-run", "quiet verbose", "help-all"),
 }
 """Flags of each command: those of the first release, then those that each later one added.
 

@@ -65,6 +65,18 @@ def run(arguments: argparse.Namespace) -> int:
     if indices and min(summary.frames, *indices.values()) <= _FEW_FRAMES:
         times = " ".join(f"--{name} {index}s" for name, index in indices.items())
         print_next_step(arguments, f"numbers alone are frame indices; for seconds, write {times}")
-    if not (options.needs_tracking or arguments.at):
-        print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)
+    _print_remedies(arguments, options)
     return 0
+
+
+def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:
+    """Print what helps most against wrong masks, of the options that this run allows and has not used."""
+    from isomer.results.project import is_project
+
+    if is_project(arguments.input):
+        print_next_step(arguments, "parts missing? click them", "isomer", "correct", arguments.input, "--add", "X,Y@T")
+    elif not (arguments.at or options.uses_detector):
+        if options.quality != "best" and options.passes is None:
+            print_next_step(arguments, "parts missing? add --quality best, which takes several times as long")
+        if not options.needs_tracking:
+            print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)
