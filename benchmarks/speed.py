@@ -1,6 +1,6 @@
 """Time and memory of cut-outs of HD video, in turn with other programs that do the same job or a part of it.
 
-    python benchmarks/speed.py CLIP ... --photo PHOTO [--mediapipe PYTHON] [--only background matte] [--pairs 3]
+    python benchmarks/speed.py CLIP ... --photo PHOTO [--mediapipe PYTHON] [--only JOB ...] [--pairs 3] [--frames N]
 
 The clips, videos or folders of JPEGs, are scaled up and joined. Each run is a new process and includes its start.
 Values are medians over the pairs; ratios of processor time are valid on a busy machine too, frames/s are not.
@@ -32,11 +32,12 @@ PEERS = {
 
 
 class Job(NamedTuple):
-    """Arguments of `isomer segment`, the peer to compare with, and the size of the frames."""
+    """Arguments of `isomer segment`, the peer to compare with, the size of the frames and the quality preset."""
 
     arguments: str
     peer: str
     size: str = "1920x1080"
+    quality: str = "default"
 
 
 _OVER_PHOTO = "--background {photo} -o {out}.mp4"
@@ -47,10 +48,11 @@ JOBS = {
     "webm": Job("--format cutout -o {out}.webm", "VP9"),
     "prores": Job("--format prores -o {out}.mov", "ProRes"),
     "480p": Job("-o {out}.mp4", "transcode", "854x480"),
-    "fast": Job(f"--quality fast {_OVER_PHOTO}", "MediaPipe"),
-    "best": Job(f"--quality best {_OVER_PHOTO}", "MediaPipe"),
+    "fast": Job(_OVER_PHOTO, "MediaPipe", quality="fast"),
+    "best": Job(_OVER_PHOTO, "MediaPipe", quality="best"),
     "4k": Job(_OVER_PHOTO, "transcode", "3840x2160"),
 }
+_compiled: set[str] = set()  # presets whose compiled networks are in the cache
 
 
 class CommandRun(NamedTuple):
@@ -72,13 +74,13 @@ def measure_command(command: list[str]) -> CommandRun:
     return CommandRun(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
-def join_clips(clips: list[Path], size: str, path: Path) -> None:
-    """Write the clips as one video of 30 frames per second, each scaled and cropped to a size."""
+def join_clips(clips: list[Path], frames: int, size: str, path: Path) -> None:
+    """Write the first frames of the clips as one video of 30 frames per second, scaled and cropped to a size."""
     command, sides = _FFMPEG.split(), size.replace("x", ":")
     for clip in clips:
         command += ["-pattern_type", "glob", "-i", f"{clip}/*.jpg"] if clip.is_dir() else ["-i", str(clip)]
     fit = f"scale={sides}:force_original_aspect_ratio=increase,crop={sides},setsar=1,format=yuv420p"
-    graph = "".join(f"[{index}:v]{fit}[v{index}];" for index in range(len(clips)))
+    graph = "".join(f"[{index}:v]trim=end_frame={frames},{fit}[v{index}];" for index in range(len(clips)))
     graph += "".join(f"[v{index}]" for index in range(len(clips))) + f"concat={len(clips)},setpts=N/30/TB"
     subprocess.run([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", path], check=True)
 
@@ -88,7 +90,10 @@ def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
     peer = "transcode" if job.peer == "MediaPipe" and not paths["mediapipe"] else job.peer
     ours, theirs = ([word.format(**paths) for word in line.split()] for line in (job.arguments, PEERS[peer]))
     ours = [sys.executable, "-m", "isomer", "segment", str(paths["video"]), "-q", "--overwrite", *ours]
-    measure_command([*ours, "--end", "2"])  # fills the cache of compiled networks
+    ours += ["--quality", job.quality]
+    if job.quality not in _compiled:
+        measure_command([*ours, "--end", "2"])
+        _compiled.add(job.quality)
     runs = [(measure_command(ours), measure_command(theirs)) for _ in range(pairs)]
     run, other = (CommandRun(*map(median, zip(*side, strict=True))) for side in zip(*runs, strict=True))
     ratio = median(first.cpu_seconds / second.cpu_seconds for first, second in runs)
@@ -107,6 +112,7 @@ def main() -> None:
     parser.add_argument("--mediapipe", metavar="PYTHON", help="Python that has MediaPipe (default: a transcode)")
     parser.add_argument("--only", nargs="+", choices=tuple(JOBS), default=list(JOBS), help="jobs to measure")
     parser.add_argument("--pairs", type=int, default=3, help="runs of each job and of its peer")
+    parser.add_argument("--frames", type=int, default=150, help="most frames of each clip")
     arguments = parser.parse_args()
     print("| job | frames | frames/s | processor s | peak MB | peer | processor s | peak MB | times the peer |")
     print("|" + " --- |" * 9)
@@ -118,7 +124,7 @@ def main() -> None:
         for name in arguments.only:
             video = Path(folder, f"{JOBS[name].size}.mp4")
             if not video.exists():
-                join_clips(arguments.clips, JOBS[name].size, video)
+                join_clips(arguments.clips, arguments.frames, JOBS[name].size, video)
             print(f"| {name} | {measure_job(JOBS[name], paths | {'video': video}, arguments.pairs)} |", flush=True)
 
 

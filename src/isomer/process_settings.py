@@ -7,7 +7,7 @@ import os
 import sys
 from contextlib import suppress
 
-_TRIM_THRESHOLD, _TOP_PAD, _MMAP_THRESHOLD, _MMAP_MAX = -1, -2, -3, -4  # parameters of glibc's mallopt(3)
+_TRIM_THRESHOLD, _TOP_PAD, _MMAP_THRESHOLD, _MMAP_MAX, _ARENA_MAX = -1, -2, -3, -4, -8  # see glibc's mallopt(3)
 _MB = 2**20
 
 
@@ -21,8 +21,11 @@ def keep_freed_memory() -> None:
 
 
 def return_large_blocks() -> None:
-    """Return the memory of 4K frames to the system at once; otherwise the threads keep up to 200 MB that is free."""
-    _configure_glibc({_MMAP_THRESHOLD: 16 * _MB, _TRIM_THRESHOLD: 32 * _MB})
+    """Return the memory of 4K frames to the system at once, and let all threads share what smaller frames free.
+
+    Otherwise the threads keep up to 200 MB that is free.
+    """
+    _configure_glibc({_MMAP_THRESHOLD: 16 * _MB, _TRIM_THRESHOLD: 32 * _MB, _ARENA_MAX: 1})
 
 
 def let_idle_threads_sleep() -> None:

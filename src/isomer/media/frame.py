@@ -14,6 +14,8 @@ from numpy.typing import NDArray
 from isomer.media.images.color import ColorSpace, Image16
 from isomer.media.reading.audio import AudioSource
 
+HD_FRAME = 2**20
+"""Pixels above which the frames that wait between threads take much of the memory."""
 LARGE_FRAME = 2**22
 """Pixels above which a frame takes so much memory that no stage should hold many."""
 

@@ -21,7 +21,7 @@ from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
-from isomer.media.frame import LARGE_FRAME
+from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
@@ -93,9 +93,9 @@ class Segmenter:
         check_process()
         preset = options.preset_values
         self.runtime = Runtime.from_options(options)
-        threads = usable_cores() if ahead else 1
+        workers = max(usable_cores() // 2, 1) if ahead else 1  # each takes 40 MB, and half a second to load
         if isinstance(backend, str):
-            self._backend = create_backend(preset.model, backend, device, threads, preset.precision)
+            self._backend = create_backend(preset.model, backend, device, workers, preset.precision)
         else:  # it runs the main network only
             self._backend = backend
         estimator = create_flow(preset.flow, self.runtime) if isinstance(preset.flow, str) else preset.flow
@@ -195,7 +195,10 @@ class Segmenter:
         frames = passes[0]
         first = next(frames)
         is_large = first.image.size > 3 * LARGE_FRAME  # then only reading works ahead
-        with Stages(0 if is_large else self._ahead) as stages:
+        ahead = 0 if is_large else self._ahead
+        if first.image.size > 3 * HD_FRAME:  # each key frame that waits holds the frames before it
+            ahead = (ahead + 1) // 2
+        with Stages(ahead) as stages:
             frames, parking = chain_frames([first], frames), None
             del first
             # SAM 2 and the estimators of users read the frames that wait at full size.

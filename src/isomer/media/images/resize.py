@@ -26,9 +26,12 @@ def downscale(image: NDArray[_Level], size: tuple[int, int]) -> NDArray[_Level]:
     """Shrink an image or a map [H, W, ...] to (width, height), with about the result of area means but much faster.
 
     Bilinear interpolation skips pixels below half the size, and only means of 2 x 2 pixels are fast. So the image is
-    first resized to the size times a power of 2, then halved.
+    halved to at most four times the size, resized to the size or twice that, and halved again.
     """
     width, height = size
+    if image.shape[0] > 4 * height and image.shape[1] > 4 * width:
+        halved = cv2.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
+        return downscale(halved.astype(image.dtype, copy=False), size)
     doublings = max(math.ceil(math.log2(image.shape[0] / height)) - 1, 0)
     result = cv2.resize(image, (width << doublings, height << doublings))
     for doubling in reversed(range(doublings)):

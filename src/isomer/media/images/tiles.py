@@ -19,6 +19,7 @@ from isomer.masks import Window
 _Value = TypeVar("_Value", bound=np.generic)
 
 _BATCH = 30_000  # pixels of the tiles that are processed at once; OpenCV's `remap` takes no more rows than 32,766
+_CORNERS = np.indices((2, 2), np.float32).reshape(2, 4, 1)  # rows and columns of a tile's corners, in sides
 
 
 class Tiles:
@@ -36,8 +37,8 @@ class Tiles:
 
     def __init__(self, tops: NDArray[np.intp], lefts: NDArray[np.intp], side: int, width: int) -> None:
         self.side = side
-        self._tops, self._lefts = tops[:, None], lefts[:, None]
-        self._starts = (self._tops + np.arange(side)) * width + self._lefts
+        self._tops, self._lefts = tops.astype(np.float32), lefts.astype(np.float32)
+        self._starts = (tops * width + lefts)[:, None] + width * np.arange(side)
 
     def take(self, image: NDArray[_Value]) -> NDArray[_Value]:
         """Return the pixels of the tiles in a contiguous image or map [H, W, ...]."""
@@ -56,18 +57,19 @@ class Tiles:
             grid: Values of the cells, float32 [h, w] or [h, w, c] with c up to 4; its borders continue outside.
             window: Rows and columns of the frame that the grid covers.
         """
-        corners = self._tops + self.side * np.array([0, 0, 1, 1]), self._lefts + self.side * np.array([0, 1, 0, 1])
         y, x = (
-            ((position - axis.start) * (cells / (axis.stop - axis.start)) - 0.5).astype(np.float32)
-            for position, axis, cells in zip(corners, window, grid.shape, strict=False)
+            (first + (self.side * corners - axis.start)) * (cells / (axis.stop - axis.start)) - 0.5
+            for first, corners, axis, cells in zip(
+                (self._tops, self._lefts), _CORNERS, window, grid.shape, strict=False
+            )
         )
-        values = cv2.remap(grid, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE).reshape(len(x), 4, -1)
-        return np.ascontiguousarray(values.transpose(2, 0, 1), np.float32) @ _corner_weights(self.side)
+        values = cv2.split(cv2.remap(grid, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE))
+        return np.array(values, np.float32).swapaxes(1, 2) @ _corner_weights(self.side)
 
     def positions(self) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
         """Return the column and the row of each pixel."""
         rows, columns = np.indices((self.side, self.side), np.float32).reshape(2, -1)
-        return self._lefts.astype(np.float32) + columns, self._tops.astype(np.float32) + rows
+        return self._lefts[:, None] + columns, self._tops[:, None] + rows
 
     def _runs(self, image: NDArray[Any]) -> NDArray[np.void]:
         """Return a view with one item per pixel of the image: the bytes of `side` pixels from there on."""
@@ -101,11 +103,21 @@ def select_tiles(is_selected: NDArray[Any], side: int, shape: tuple[int, ...]) -
 
 def max_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
     """Return the largest value in each tile of a map [H, W], as [ceil(H / side), ceil(W / side)]."""
+    return _pool(np.maximum, values, side)
+
+
+def min_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
+    """Return the smallest value in each tile, as `max_pool` does the largest."""
+    return _pool(np.minimum, values, side)
+
+
+def _pool(function: np.ufunc, values: NDArray[_Value], side: int) -> NDArray[_Value]:
     for _ in range(2):
-        pooled = values[::side].copy()
-        for offset in range(1, side):
-            rows = values[offset::side]
-            np.maximum(pooled[: len(rows)], rows, out=pooled[: len(rows)])
+        count, rest = divmod(len(values), side)
+        pooled = np.empty((count + bool(rest), values.shape[1]), values.dtype)
+        function.reduce(values[: count * side].reshape(count, side, values.shape[1]), 1, out=pooled[:count])
+        if rest:
+            function.reduce(values[-rest:], 0, out=pooled[-1])
         values = np.asarray(cv2.transpose(pooled), values.dtype)
     return values
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import cv2
 import numpy as np
+from av import VideoFrame
+from av.video.plane import VideoPlane
 from numpy.typing import NDArray
 
 from isomer.media.frame import Pixels
@@ -12,22 +14,31 @@ _LUMA = np.array([0.2126, 0.7152, 0.0722])  # weights of red, green and blue in 
 _CHROMA = [(np.eye(3)[color] - _LUMA) / (1 - _LUMA[color]) for color in (2, 0)]  # blue, then red, in [-1, 1]
 _TO_YUV = np.array([[*_LUMA * 219 / 255, 16], *([*row * 112 / 255, 128] for row in _CHROMA)])
 _GRAY_TO_LUMA = np.linspace(16, 235, 256).round().astype(np.uint8)
-_ROWS = 128  # converted at once, so that they stay in the processor's cache
+_ROWS = 64  # converted at once, so that they stay in the processor's cache
 
 
-def to_yuv420(image: Pixels) -> NDArray[np.uint8]:
-    """Return luma and then both chroma planes, [3 H / 2, W], of an 8-bit gray or RGB image with even sides.
-
-    They are those of BT.709, with limited range.
-    """
+def to_yuv420(image: Pixels) -> VideoFrame:
+    """Convert an 8-bit gray, RGB or RGBA image with even sides to `yuv420p` or `yuva420p`: BT.709, limited range."""
     height, width = image.shape[:2]
-    planes = np.full((height * 3 // 2, width), 128, np.uint8)
-    luma, chroma = planes[:height], planes[height:].reshape(2, height // 2, width // 2)
+    frame = VideoFrame(width, height, "yuva420p" if image.shape[2:] == (4,) else "yuv420p")
+    luma, blue, red, *alpha = map(_view, frame.planes)
     if image.ndim == 2:
         cv2.LUT(image, _GRAY_TO_LUMA, luma)
-        return planes
+        blue[:] = red[:] = 128
+        return frame
     for top in range(0, height, _ROWS):
-        luma[top : top + _ROWS], *colors = cv2.split(cv2.transform(image[top : top + _ROWS], _TO_YUV))
-        for plane, color in zip(chroma[:, top // 2 : (top + _ROWS) // 2], colors, strict=True):
-            plane[:] = cv2.resize(color, plane.shape[::-1], interpolation=cv2.INTER_AREA)
-    return planes
+        rows, half_rows = slice(top, top + _ROWS), slice(top // 2, (top + _ROWS) // 2)
+        if alpha:
+            cv2.extractChannel(image[rows], 3, alpha[0][rows])
+        yuv = cv2.transform(cv2.cvtColor(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows], _TO_YUV)
+        luma[rows], *colors = cv2.split(yuv)
+        for plane, color in zip((blue[half_rows], red[half_rows]), colors, strict=True):
+            cv2.resize(color, plane.shape[::-1], plane, interpolation=cv2.INTER_AREA)
+    return frame
+
+
+def _view(plane: VideoPlane) -> NDArray[np.uint8]:
+    """Return the memory of a plane, uint8 [h, w]. Its padding is cleared, because encoders may read it."""
+    rows = np.frombuffer(plane, np.uint8).reshape(-1, plane.line_size)
+    rows[:, plane.width :] = 0
+    return rows[: plane.height, : plane.width]

@@ -22,6 +22,7 @@ from av.video.reformatter import ColorRange, VideoReformatter
 from isomer.errors import InputError
 from isomer.files import FileTransaction
 from isomer.media.frame import (
+    HD_FRAME,
     LARGE_FRAME,
     Frame,
     Pixels,
@@ -87,12 +88,12 @@ _H264 = Encoding(
 _VP9 = Encoding(
     "libvpx-vp9",
     "yuva420p",
-    # libvpx cannot encode alpha together with alternate reference frames.
-    {"deadline": "realtime", "cpu-used": "6", "row-mt": "1", "crf": "24", "b": "0", "auto-alt-ref": "0"},
+    {"deadline": "realtime", "cpu-used": "8", "row-mt": "1", "crf": "24", "b": "0"}
+    # libvpx cannot encode alpha together with alternate reference frames; without them, no frame needs to wait.
+    | {"auto-alt-ref": "0", "lag-in-frames": "0"},
     (".webm",),
     time_base=Fraction(1, 1000),
     stores_pixel_aspect=False,
-    large_options={"lag-in-frames": "0"},
 )
 _PRORES = Encoding(
     "prores_aw",  # takes a third of the time of prores_ks; both keep more than 60 dB
@@ -221,9 +222,9 @@ class VideoWriter(FrameWriter):
 
     def _convert(self, image: Pixels) -> VideoFrame:
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the pixel format of the encoder."""
-        if self._encoding.pixel_format == "yuv420p" and image.dtype == np.uint8 and image.shape[2:] != (4,):
-            # Not `from_numpy_buffer`: it misplaces the colors unless the height is a multiple of 4.
-            return VideoFrame.from_ndarray(to_yuv420(image), "yuv420p")
+        has_alpha = image.shape[2:] == (4,)
+        if image.dtype == np.uint8 and self._encoding.pixel_format == ("yuva420p" if has_alpha else "yuv420p"):
+            return to_yuv420(image)
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
         rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020
@@ -248,8 +249,7 @@ class VideoWriter(FrameWriter):
     def _add_stream(self) -> VideoStream:
         encoding = self._encoding
         width, height = (side + side % 2 for side in self._size)
-        is_large = width * height > LARGE_FRAME
-        options = encoding.options | (encoding.large_options if is_large else {})
+        options = encoding.options | (encoding.large_options if width * height > LARGE_FRAME else {})
         try:
             stream = self._container.add_stream(encoding.codec, rate=self._source.fps, options=options)
         except av.codec.codec.UnknownCodecError as error:
@@ -263,8 +263,8 @@ class VideoWriter(FrameWriter):
         context = stream.codec_context
         context.time_base = self._time_base
         context.sample_aspect_ratio = pixel_aspect(self._source) if encoding.stores_pixel_aspect else Fraction(1)
-        # Several threads share one large frame: each frame that is being encoded takes 50 MB at 4K.
-        context.thread_type = "SLICE" if is_large else "AUTO"
+        # Several threads share one HD frame: each frame that is being encoded takes 20 MB at 1080p.
+        context.thread_type = "SLICE" if width * height > HD_FRAME else "AUTO"
         context.thread_count = _THREADS
         context.color_primaries, context.color_trc, context.colorspace = self._color_space
         if encoding.tag and self.path.suffix.lower() != ".mkv":

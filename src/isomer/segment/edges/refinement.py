@@ -10,7 +10,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.media.images.tiles import Tiles, find_tiles, max_pool, select_tiles
+from isomer.media.images.tiles import Tiles, find_tiles, max_pool, min_pool, select_tiles
 from isomer.segment.edges.guided_filter import GuidedFilter, Plane, apply_fit, color_planes
 from isomer.segment.edges.trimap import MIN_REGION, UnknownRegion, find_unknown_region
 
@@ -85,7 +85,8 @@ class EdgeRefiner:
         unknown = self._find_unknown(_REFINED)
         if unknown is None:
             return result
-        is_uncertain = np.asarray(cv2.inRange(result, (_CERTAIN,), (1 - _CERTAIN,)), np.uint8)
+        is_uncertain = np.zeros(result.shape, np.uint8)
+        cv2.inRange(result[unknown.window], (_CERTAIN,), (1 - _CERTAIN,), is_uncertain[unknown.window])
         batches = find_tiles(is_uncertain, self._tile_side(unknown))
         for tiles, alpha, weight in self._estimate_alpha(unknown, _REFINED, batches):
             probability = tiles.take(self._probability)
@@ -172,7 +173,7 @@ def _keep_soft_edges(alpha: NDArray[np.uint8], side: int, cell_size: int) -> NDA
     Where the map is uncertain, for instance before a crowd, whole limbs and bystanders would be see-through. Distances
     are measured between tiles of this side.
     """
-    lowest, highest = ~max_pool(~alpha, side), max_pool(alpha, side)
+    lowest, highest = min_pool(alpha, side), max_pool(alpha, side)
     is_opaque, is_clear = lowest >= _OPAQUE, lowest <= _CLEAR  # a speck fills no tile, and is no object
     excess: NDArray[np.float32] = np.dstack(
         [

@@ -14,8 +14,9 @@ from isomer.flow import Flow
 from isomer.flow.warp import MAX_REMAP_SIDE, place_map, warp_backward
 from isomer.masks import Window
 from isomer.media import SegmentedFrame
-from isomer.media.images.tiles import max_pool, select_tiles
+from isomer.media.images.tiles import max_pool, min_pool, select_tiles
 from isomer.segment.edges.refinement import EdgeRefiner
+from isomer.spool import probability_from_uint8
 from isomer.timing import timed
 
 _MAX_WEIGHT = 0.8
@@ -52,7 +53,7 @@ def refine_edges(
             matte = np.zeros(size, np.uint8)
             matte[window] = refiner.matte()
             smoothed = smoother(frame.image, matte, flow)[window]  # smoothing moves some of it out of the window
-            alpha = place_map(np.divide(smoothed, 255, dtype=np.float32), window, size)
+            alpha = place_map(probability_from_uint8(smoothed), window, size)
         return replace(frame, probability=place_map(refiner.refined(), window, size), alpha=alpha), flow
 
     return map(refine, frames)
@@ -96,12 +97,10 @@ class MatteSmoother:
 
 def _find_changes(alpha: NDArray[np.uint8], previous: NDArray[np.uint8], flow: Flow, side: int) -> NDArray[np.bool_]:
     """Return whether alpha may differ from that of the frame before in each tile; the flow is in pixels of alpha."""
-    differs = []
-    for now, before in ((alpha, previous), (~alpha, ~previous)):
-        highest = max_pool(now, side)
-        tile_flow = np.asarray(cv2.resize(flow, highest.shape[::-1]) / side, np.float32)
-        differs.append((highest > 0) | (warp_backward(max_pool(before, side), tile_flow) > 0))
-    return differs[0] & differs[1]  # neither all transparent nor all opaque
+    highest, lowest = max_pool(alpha, side), min_pool(alpha, side)
+    tile_flow = np.asarray(cv2.resize(flow, highest.shape[::-1]) / side, np.float32)
+    is_visible = (highest > 0) | (warp_backward(max_pool(previous, side), tile_flow) > 0)
+    return is_visible & ((lowest < 255) | (warp_backward(min_pool(previous, side), tile_flow) < 255))
 
 
 @lru_cache
