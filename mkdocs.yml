@@ -50,6 +50,7 @@ nav:
       - Command line: cli.md
       - Python: python.md
       - Models: models.md
+      - Licenses: licenses.md
       - Page and server: server.md
       - Many videos: batch.md
       - Other runtimes: export.md

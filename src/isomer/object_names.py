@@ -54,7 +54,7 @@ def suggest_names(text: str) -> list[str]:
     """Return the names that are nearest to a text, up to three."""
     if name := _look_up(text, _NARROWER):
         return [name]
-    return list(dict.fromkeys(_WORDS[word] for word in get_close_matches(text.lower(), _WORDS, cutoff=0.7)))
+    return list(dict.fromkeys(_WORDS[word] for word in get_close_matches(text.lower(), _WORDS, cutoff=0.65)))
 
 
 def _look_up(text: str, names: dict[str, str]) -> str | None:

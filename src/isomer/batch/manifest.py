@@ -63,8 +63,11 @@ class Manifest:
     def __init__(self, path: Path, settings: Mapping[str, object]) -> None:
         self.path = path
         self._settings, self._records = _read(path)
-        for key, value in settings.items():
-            if (earlier := self._settings.get(key, value)) != value:
+        stored = (
+            {"commercial": False, "names": False} | self._settings if self._settings else {}
+        )  # which were added later
+        for key, value in sorted(settings.items(), key=lambda item: item[0] != "commercial"):  # it changes others
+            if (earlier := stored.get(key, value)) != value:
                 raise InputError(
                     f"{path.parent}: contains a batch with {option_name(key)}={_spell(earlier)}, not {_spell(value)}; "
                     "use another folder"

@@ -13,12 +13,13 @@ from pathlib import Path
 from isomer.cli._arguments import (
     Bounded,
     add_json_argument,
-    add_max_pixels,
-    max_pixels_of,
+    add_options,
+    parse_options,
     print_next_step,
     print_result,
 )
 from isomer.errors import InputError
+from isomer.options import VideoOptions
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -38,7 +39,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="object to correct (default: the one touched)",
     )
     parser.add_argument("--undo", action="store_true", help="undo the last correction")
-    add_max_pixels(parser)
+    add_options(parser, VideoOptions, title="options", only=("names", "commercial", "max_pixels"))
     add_json_argument(parser)
 
 
@@ -46,11 +47,10 @@ def run(arguments: argparse.Namespace) -> int:
     """Add the corrections to the project file."""
     from isomer.media import open_frames
     from isomer.objects.correction_parser import parse_corrections
-    from isomer.options import VideoOptions
     from isomer.pipeline import add_corrections, find_objects
     from isomer.results.project import SUFFIX, is_project, read_project
 
-    options, progress = VideoOptions(max_pixels=max_pixels_of(arguments)), not arguments.quiet
+    options, progress = parse_options(VideoOptions, arguments), not arguments.quiet
     video = arguments.project
     if not is_project(video) and video.suffix != ".json":
         video = video if video.name not in ("", "..") else video.resolve()

@@ -1,4 +1,7 @@
-"""List the models and licenses, or print a model card."""
+"""List the models and licenses, print a model card, or download the detector.
+
+`isomer models download` fetches the detector that names and --commercial need, for later work without a network.
+"""
 
 from __future__ import annotations
 
@@ -11,14 +14,21 @@ from isomer.weights import NETWORKS
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     parser.add_argument(
-        "name", nargs="?", metavar="MODEL", help="model whose card to print: a name or a .safetensors file"
+        "name", nargs="?", metavar="MODEL", help="model whose card to print: a name or a .safetensors file; or download"
     )
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Print the list, or the card."""
+    """Print the list, a card, or the paths of the downloaded weights."""
     from isomer.model.zoo import has_weights, list_models, model_card
 
+    if arguments.name == "download":
+        from isomer.runtime.download import fetch_weights
+
+        for spec in NETWORKS.values():
+            if spec.hub:
+                print(fetch_weights(spec.hub)[0])
+        return 0
     if arguments.name:
         print(model_card(arguments.name), end="")
         return 0
@@ -28,5 +38,6 @@ def run(arguments: argparse.Namespace) -> int:
     print(f"\n{'weights':26} {'purpose':24} {'commercial use':15} license")
     for spec in NETWORKS.values():
         is_allowed = "yes" if spec.license.allows_commercial_use else "no"
-        print(f"{spec.name:26} {spec.purpose:24} {is_allowed:15} {spec.license.name}")
+        source = f", downloaded from {spec.hub.repository}" if spec.hub else ""
+        print(f"{spec.name:26} {spec.purpose:24} {is_allowed:15} {spec.license.name}{source}")
     return 0

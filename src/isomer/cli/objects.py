@@ -12,6 +12,7 @@ from isomer.cli._arguments import (
     add_json_argument,
     add_options,
     help_group,
+    option_flag,
     parse_options,
     print_next_step,
     print_result,
@@ -43,15 +44,17 @@ def run(arguments: argparse.Namespace) -> int:
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, arguments.sheet)
     objects = find_objects(arguments.input, options, arguments.out, arguments.sheet, progress=not arguments.quiet)
-    head = f"{'object':>6}  {'from':>8}  {'to':>8}  {'frames':>6}  {'area':>6}  {'best frame':>10}"
+    width = max([6, *(len(obj.title) for obj in objects)])
+    head = f"{'object':>{width}}  {'from':>8}  {'to':>8}  {'frames':>6}  {'area':>6}  {'best frame':>10}"
     lines = [
-        f"{obj.id:>6}  {obj.start:>6.1f} s  {obj.end:>6.1f} s  {obj.frames:>6}  {100 * obj.area:>4.1f} %  "
+        f"{obj.title:>{width}}  {obj.start:>6.1f} s  {obj.end:>6.1f} s  {obj.frames:>6}  {100 * obj.area:>4.1f} %  "
         f"{obj.best_frame:>10}"
         for obj in objects
     ]
     text = "\n".join([head, *lines]) if lines else "no object was found"
     print_result(arguments, text, objects=[obj.to_dict() for obj in objects])
-    segment = ("isomer", "segment", arguments.input)
+    segment: tuple[object, ...] = ("isomer", "segment", arguments.input)
+    segment += tuple(option_flag(name) for name in ("names", "commercial") if getattr(options, name))
     project = arguments.input if is_project(arguments.input) else arguments.out
     if objects and project:
         print_next_step(arguments, "to correct the masks", "isomer", "correct", project, "--add", "X,Y@T")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from isomer.errors import MissingPackageError
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
+from isomer.object_names import CATEGORY_IDS
 from isomer.options import VideoOptions
 
 if TYPE_CHECKING:
@@ -29,11 +30,13 @@ class SegmentedFrame(Frame):
         probability: Probability of the main object, float32 [H, W] in [0, 1].
         labels: Object ID at each pixel, uint8 [H, W], 0 is background; None if objects are not told apart.
         alpha: Soft alpha of the object, float32 [H, W] in [0, 1]; None unless mattes are requested.
+        names: Name of each object ID of `label_map` that has one, such as `{1: "person"}`.
     """
 
     probability: NDArray[np.float32] = field(repr=False)
     labels: LabelMap | None = field(default=None, repr=False)
     alpha: NDArray[np.float32] | None = field(default=None, repr=False)
+    names: Mapping[int, str] = field(default_factory=dict, repr=False)
 
     @classmethod
     def from_frame(
@@ -85,7 +88,7 @@ class SegmentedFrame(Frame):
 
         Returns:
             `supervision.Detections` with a box, a mask and the object ID as `tracker_id` for each object. The
-            confidence is the mean probability within the mask, the class is 0.
+            confidence is the mean probability within the mask, the class is COCO's category of its name, or 0.
 
         Raises:
             MissingPackageError: The package is not installed.
@@ -103,6 +106,6 @@ class SegmentedFrame(Frame):
             xyxy=boxes,
             mask=masks,
             confidence=np.array([self.probability[mask].mean() for mask in masks], np.float32),
-            class_id=np.zeros(len(ids), int),
+            class_id=np.array([CATEGORY_IDS.get(self.names.get(object_id, ""), 0) for object_id in ids], int),
             tracker_id=np.array(ids, int),
         )

@@ -67,7 +67,7 @@ def _draw_row(obj: TrackedObject, thumbnail: NDArray[np.uint8], last_index: int)
     row = np.full((_THUMBNAIL_HEIGHT + 2 * _GAP, _WIDTH, 3), _WHITE, np.uint8)
     row[_GAP : _GAP + _THUMBNAIL_HEIGHT, _GAP : _GAP + _THUMBNAIL_WIDTH] = thumbnail
     left, right = _THUMBNAIL_WIDTH + 3 * _GAP, _WIDTH - 2 * _GAP
-    _write_text(row, str(obj.id), (left, _GAP + 40), 1.3)
+    _write_text(row, obj.title, (left, _GAP + 40), 1.3)
     details = f"{obj.start:.1f} s to {obj.end:.1f} s, {obj.frames} frames, {100 * obj.area:.1f} % of the frame"
     _write_text(row, details, (left, _GAP + 76), 0.55)
     top, bottom = _GAP + 100, _GAP + 120

@@ -86,6 +86,11 @@ class TrackedObject:
     box: tuple[float, float, float, float]
     name: str | None = None  # such as "person", if the detector has found the object; see `isomer.object_names`
 
+    @property
+    def title(self) -> str:
+        """Name and ID, such as "person 2"; the ID alone if it has no name."""
+        return f"{self.name} {self.id}" if self.name else str(self.id)
+
     def to_dict(self) -> dict[str, Any]:
         """Return the object as in project files, server jobs and JSON summaries; the keys never change."""
         return {_KEYS.get(name, name): value for name, value in vars(self).items() if value is not None}

@@ -41,11 +41,17 @@ class VideoObjects:
         self, frames: Iterable[SegmentedFrame], threshold: float, selected: Collection[int] | None = None
     ) -> Iterator[SegmentedFrame]:
         """Yield all frames of the video with their `labels`: those of the selected objects, by default of all."""
+        names = {obj.id: obj.name for obj in self.objects if obj.name}
         for position, frame in enumerate(frames):
             labels = self.labels[position]
             if selected is not None:
                 labels = np.where(np.isin(labels, list(selected)), labels, 0).astype(np.uint8)
-            yield replace(frame, labels=upsample_labels(labels, frame.mask(threshold)))
+            yield replace(frame, labels=upsample_labels(labels, frame.mask(threshold)), names=names)
+
+    def common_name(self, selected: Collection[int]) -> str | None:
+        """Return the name of some objects if all have the same."""
+        names = {obj.name for obj in self.objects if obj.id in selected}
+        return names.pop() if len(names) == 1 else None
 
     def remove_unselected(
         self, position: int, probability: NDArray[np.float32], selected: Collection[int] | None

@@ -31,6 +31,7 @@ from isomer.tracking.things import (
     Detect,
     Thing,
     detect_in_frame,
+    is_part,
     link_sightings,
     sample_positions,
     select_bystanders,
@@ -54,7 +55,7 @@ def detect_to_results(
 ) -> None:
     """Find the things of each shot, track them, and store them as objects with names.
 
-    The main things get the first IDs, then bystanders, then what only `keep` names.
+    The main things get the first IDs, then bystanders, then what only `keep` or `drop` names.
 
     Args:
         frames: Frames of the video; they are read many times, so they should be able to seek.
@@ -79,21 +80,23 @@ def detect_to_results(
     ):
         tracked = session.results
         shots = list(_detect_things(session, detect, lambda fraction: on_progress(_DETECTING * fraction)))
-        main, others = _choose_things(shots, options, only_selected)
-        objects = _Objects(session, [*main, *others], lambda done: on_progress(_DETECTING + (1 - _DETECTING) * done))
+        main, bystanders, named = _choose_things(shots, options, only_selected)
+        things = [*main, *bystanders, *named]
+        objects = _Objects(session, things, lambda fraction: on_progress(_DETECTING + (1 - _DETECTING) * fraction))
         objects.track(main)
-        for values in tracked.maps if others else ():
+        for values in tracked.maps if things != main else ():
             main_maps.append(values)
-        objects.track(others)
+        objects.track_behind(bystanders)
+        objects.track(named)
 
         for position, frame in enumerate(frames):
-            values, main_values = tracked.maps[position], main_maps[position] if others else None
+            values, main_values = tracked.maps[position], main_maps[position] if things != main else None
             main_values = None if main_values is None else _restore(main_values, window, frame)
             results.append(FrameTime(frame.index, frame.time), _restore(values, window, frame), main_values)
             labels.append(resize_labels(_restore(tracked.labels[position], window, frame), tracking_size(frame)))
             on_frame(frame)
-        named = [replace(obj, name=objects.names[obj.id] or None) for obj in objects_in(labels, results.frame_times)]
-        results.set_objects(VideoObjects(named, results.frame_times, labels), tracked.cuts)
+        found = [replace(obj, name=objects.names[obj.id] or None) for obj in objects_in(labels, results.frame_times)]
+        results.set_objects(VideoObjects(found, results.frame_times, labels), tracked.cuts)
 
 
 def _detect_things(session: Session, detect: Detect, on_progress: Callable[[float], object]) -> Iterator[list[Thing]]:
@@ -108,8 +111,8 @@ def _detect_things(session: Session, detect: Detect, on_progress: Callable[[floa
 
 def _choose_things(
     shots: Sequence[Sequence[Thing]], options: VideoOptions, only_selected: bool
-) -> tuple[list[Thing], list[Thing]]:
-    """Return the things to track: the main ones of all shots, and the others."""
+) -> tuple[list[Thing], list[Thing], list[Thing]]:
+    """Return the things to track: the main ones of all shots, bystanders, and those that only a name asks for."""
     known = list(dict.fromkeys(thing.name for things in shots for thing in things if thing.name))
     for text in options.keep:
         if (name := find_name(str(text))) and name not in known:
@@ -125,7 +128,9 @@ def _choose_things(
             main += (selected := select_main(things))
             bystanders += select_bystanders(things, selected) if options.needs_tracking or not only_selected else []
         named += _select_named(things, list_names(options.keep))
-    return main, bystanders + [thing for thing in named if thing not in main and thing not in bystanders]
+        dropped = (thing for thing in things if thing.is_certain and thing.name in list_names(options.drop))
+        named += [thing for thing in dropped if any(is_part(thing, whole) for whole in (*main, *named))]
+    return main, bystanders, [thing for thing in named if thing not in main and thing not in bystanders]
 
 
 def _select_named(things: Sequence[Thing], names: set[str]) -> list[Thing]:
@@ -155,6 +160,17 @@ class _Objects:
             if not is_tracked(thing, self._session.results, self.names) and (object_id := self._choose_id(thing)):
                 self._track(thing, object_id)
             self._done += len(self._shot_of(thing))
+
+    def track_behind(self, things: Sequence[Thing]) -> None:
+        """Track things that take no pixels from the objects so far: the box of a lap has the cat on it too."""
+        if not things:
+            return
+        results = self._session.results
+        with results.copy() as before:
+            self.track(things)
+            for position, (values, labels) in enumerate(zip(results.maps, results.labels, strict=True)):
+                values = np.maximum(values, resize_labels(before.maps[position], values.shape))
+                results.write(position, values, np.where(front := before.labels[position], front, labels))
 
     def _track(self, thing: Thing, object_id: int) -> None:
         shot, count = self._shot_of(thing), 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -90,8 +91,10 @@ def read_results(
     segmented: Iterator[SegmentedFrame] = (
         frame for frame, _ in refine_edges(upsample_predictions(read()), options.edges, window)
     )
-    if options.objects:
+    if options.objects or options.names:
         segmented = results.objects.add_labels(segmented, options.threshold, selected)
+    elif selected and (name := results.objects.common_name(selected)):
+        segmented = (replace(frame, names={1: name}) for frame in segmented)
     with closing(prefetch(segmented, options.ahead)) as stream:
         is_all_dropped = selected == set() and bool(results.objects.objects)
         if is_all_dropped:

@@ -253,8 +253,7 @@ def _apply(
     """Return a copy of results with the corrections of a project; the IDs of those from `new` on are checked."""
     common = _count_common(stored, project)
     results = stored.at_step(common).copy()
-    options = replace(options, commercial=project.options.commercial)
-    with open_session(frames, results, options) as session:
+    with open_session(frames, results, project.under_terms(options)) as session:
         for number, correction in enumerate(project.corrections[common:], start=common):
             if new is not None and number >= new:
                 _check_object_id(correction.object_id, results)

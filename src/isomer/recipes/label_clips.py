@@ -1,6 +1,5 @@
 """Label short clips with DETR's boxes and SAM 2, to teach the main network.
 
-    pip install ".[train]" transformers
     python -m isomer.recipes.label_clips CLIPS OUT
 
 A clip is one shot in a file `KIND_NAME.mp4`. The kind names its main object: `near` or `person`, `animal`, `vehicle`,
@@ -11,31 +10,24 @@ A clip is one shot in a file `KIND_NAME.mp4`. The kind names its main object: `n
 from __future__ import annotations
 
 import argparse
-import json
-import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 import cv2
 import numpy as np
-import torch
-from huggingface_hub import hf_hub_download
-from safetensors.torch import load_file
 
 from isomer.masks import Logits, Mask, iou
 from isomer.media import open_frames
 from isomer.media.images.files import write_image
+from isomer.networks.detector import Detector
 from isomer.networks.sam2 import Sam2
 from isomer.synthetic.scene import Image
 from isomer.tracking.close_up import Candidate, CloseUp, place_window
 from isomer.tracking.geometry import box_around, coverage, draw_box
+from isomer.tracking.things import ANIMALS, VEHICLES
 
-_DETECTOR = "facebook/detr-resnet-50"
-_DETECTOR_SIZE = 420  # the detector's input has about this many pixels squared
-_ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
-_VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
-_CLASSES = {"near": {"person"}, "person": {"person"}, "animal": _ANIMALS, "vehicle": _VEHICLES}
+_CLASSES = {"near": {"person"}, "person": {"person"}, "animal": ANIMALS, "vehicle": VEHICLES}
 _FURNITURE = {"dining table", "bed", "couch", "chair", "bench", "sink", "tv"}
 _RIDDEN = {"bicycle", "motorcycle", "skateboard", "surfboard", "horse", "cow"}
 _CARRIED = {"backpack", "handbag", "tennis racket", "cell phone", "umbrella"}
@@ -55,45 +47,6 @@ class Detection(NamedTuple):
         x, y, width, height = box_around(self.area)
         distance = np.hypot(x + width / 2 - 0.5, y + height / 2 - 0.5)
         return float(self.score**2 * width * height * np.exp(-4 * distance**2))
-
-
-class Detector:
-    """DETR with the ResNet of `transformers`, because the published one needs timm and torchvision."""
-
-    def __init__(self) -> None:
-        from transformers import DetrConfig, DetrForObjectDetection, ResNetConfig
-
-        names = json.loads(Path(hf_hub_download(_DETECTOR, "config.json")).read_bytes())["id2label"]
-        self._names = {int(index): name for index, name in names.items()}
-        config = DetrConfig(backbone_config=ResNetConfig(out_features=["stage4"]), id2label=self._names)
-        tensors = load_file(hf_hub_download(_DETECTOR, "model.safetensors"))
-        state = {_rename(name) if "conv_encoder" in name else name: tensor for name, tensor in tensors.items()}
-        self._network = DetrForObjectDetection.from_pretrained(None, config=config, state_dict=state).eval()
-
-    @torch.inference_mode()
-    def __call__(self, image: Image) -> list[Detection]:
-        """Return the things in an RGB image, uint8 [H, W, 3]."""
-        scale = _DETECTOR_SIZE / (image.size / 3) ** 0.5
-        pixels = cv2.resize(image, None, fx=scale, fy=scale, interpolation=cv2.INTER_CUBIC) / 255
-        normalized = (pixels - (0.485, 0.456, 0.406)) / (0.229, 0.224, 0.225)
-        output = self._network(torch.from_numpy(normalized).float().permute(2, 0, 1)[None])
-        detections = []
-        for scores, box in zip(output.logits[0].softmax(-1)[:, :-1], output.pred_boxes[0], strict=True):
-            if scores.sum() > 0.5:
-                x, y = (box[:2] - box[2:] / 2).clamp(min=0).tolist()
-                area = draw_box((x, y, float(box[2]), float(box[3])), image.shape[:2])
-                detections.append(Detection(self._names[int(scores.argmax())], float(scores.sum()), area))
-        return detections
-
-
-def _rename(name: str) -> str:
-    """Return the name in `transformers` of a tensor of timm's ResNet."""
-    name = name.replace("model.conv1.", "model.embedder.embedder.convolution.")
-    name = name.replace("model.bn1.", "model.embedder.embedder.normalization.")
-    name = re.sub(r"layer(\d)\.", lambda match: f"encoder.stages.{int(match[1]) - 1}.layers.", name)
-    name = re.sub(r"\.conv(\d)\.", lambda match: f".layer.{int(match[1]) - 1}.convolution.", name)
-    name = re.sub(r"\.bn(\d)\.", lambda match: f".layer.{int(match[1]) - 1}.normalization.", name)
-    return name.replace("downsample.0", "shortcut.convolution").replace("downsample.1", "shortcut.normalization")
 
 
 def select_main_things(kind: str, detections: Sequence[Detection]) -> list[Detection]:
@@ -134,7 +87,8 @@ def label_clip(kind: str, images: Sequence[Image], detect: Detector, sam: Sam2) 
     ends = sorted({0, max(len(images) - _MAX_STEP, 0)} - {middle})
     if kind == "none":
         return dict.fromkeys([middle, *ends], np.zeros(shape, bool))
-    things = select_main_things(kind, detect(images[middle]))
+    detections = [Detection(thing.name, thing.score, draw_box(thing.box, shape)) for thing in detect(images[middle])]
+    things = select_main_things(kind, detections)
     if not things:
         return {}
     window = place_window(np.any([thing.area for thing in things], 0))

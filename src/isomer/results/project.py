@@ -53,8 +53,16 @@ class Project:
             options = replace(options, keep=stored.keep, drop=stored.drop)
         if options.threshold == VideoOptions.threshold:
             options = replace(options, threshold=stored.threshold)
-        fixed = {name: getattr(stored, name) for name in ("stride", "start", "end", "crop", "commercial")}
-        return replace(options, **fixed)
+        fixed = {name: getattr(stored, name) for name in ("stride", "start", "end", "crop")}
+        return self.under_terms(replace(options, **fixed))
+
+    def under_terms(self, options: VideoOptions) -> VideoOptions:
+        """Return the options such that a project for commercial use stays one."""
+        return (
+            replace(options, commercial=True, model=None, passes=None, detail=None)
+            if self.options.commercial
+            else options
+        )
 
     def with_corrections(self, corrections: Sequence[Correction]) -> Project:
         """Return the project in the present format with other corrections; ValueError if one is impossible."""

@@ -74,7 +74,8 @@ def _download(file: HubFile, is_replaced: bool) -> Path:
 
 @contextmanager
 def _silence_client() -> Iterator[None]:
-    """Hide the client's messages on retries and tokens, so that a failure is one line; if quiet, its bar too."""
+    """Turn off the client's telemetry, and its messages, so that a failure is one line; if quiet, its bar too."""
+    from huggingface_hub import constants
     from huggingface_hub.utils.tqdm import are_progress_bars_disabled, disable_progress_bars, enable_progress_bars
 
     logger = logging.getLogger("huggingface_hub")
@@ -82,10 +83,12 @@ def _silence_client() -> Iterator[None]:
     if hides_bar:
         disable_progress_bars()
     logger.setLevel(logging.CRITICAL)
+    was_private, constants.HF_HUB_DISABLE_TELEMETRY = constants.HF_HUB_DISABLE_TELEMETRY, True
     try:
         yield
     finally:
         logger.setLevel(level)
+        constants.HF_HUB_DISABLE_TELEMETRY = was_private
         if hides_bar:
             enable_progress_bars()
 

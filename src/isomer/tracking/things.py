@@ -21,8 +21,8 @@ from isomer.tracking.prompt import Box
 Detect = Callable[[NDArray[np.uint8]], list[Detection]]
 
 _UNKNOWN = ""  # name of what moves on its own and is no known thing
-_ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
-_VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
+ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
+VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
 _FURNITURE = {"bench", "chair", "couch", "bed", "dining table", "toilet", "sink", "oven", "refrigerator", "tv"}
 _RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
 _CARRIED = {
@@ -30,8 +30,8 @@ _CARRIED = {
     *("cell phone", "cup", "wine glass", "bottle"),
 }
 _PRIORS = {
-    **dict.fromkeys(["person", *_ANIMALS], 1.0),
-    **dict.fromkeys(_VEHICLES, 0.4),
+    **dict.fromkeys(["person", *ANIMALS], 1.0),
+    **dict.fromkeys(VEHICLES, 0.4),
     **dict.fromkeys([*_FURNITURE, "potted plant"], 0.04),
     _UNKNOWN: 0.1,
 }
@@ -43,6 +43,7 @@ _MIN_SAMPLES = 3
 _MIN_LINK = 0.2  # similarity of two sightings of one thing
 _PEER = 0.3  # weight of a main thing, as a fraction of the largest
 _BYSTANDER = 0.1  # the same for a thing that gets an ID
+_MIN_ITEM = 0.02  # area of a box that is worth tracking with a person, as a fraction of the person's
 _MAX_BYSTANDERS = 6  # of a shot; tracking each takes as long as the main thing
 _MIN_CERTAINTY = 0.85  # score from which on a thing counts that is not the most important one
 
@@ -156,6 +157,11 @@ def select_bystanders(things: Sequence[Thing], main: Collection[Thing]) -> list[
     return [thing for thing in notable if kind_of(thing.name) in ("person", "animal", "vehicle")][:_MAX_BYSTANDERS]
 
 
+def is_part(thing: Thing, whole: Thing) -> bool:
+    """Whether a thing lies on a larger one, whose mask may include it."""
+    return any(overlap(box, other) > max(overlap(other, box), 0.5) for box, other in thing.pair_boxes(whole))
+
+
 def overlap(box: Box, other: Box) -> float:
     """Return the fraction of a box that is inside another."""
     sides = (min(box[n] + box[n + 2], other[n] + other[n + 2]) - max(box[n], other[n]) for n in (0, 1))
@@ -182,6 +188,8 @@ def _belong_together(thing: Thing, other: Thing) -> bool:
         return False
     if item.name in _RIDDEN:
         return bool(np.mean([_is_ridden(box, body) for box, body in pairs]) >= 0.5)
+    if np.median([box[2] * box[3] / max(body[2] * body[3], 1e-9) for box, body in pairs]) < _MIN_ITEM:
+        return False
     inside = np.median([overlap(box, body) for box, body in pairs])
     moves_along = min(item.motion, person.motion) > 0.7 and inside > 0.1
     return item is thing and bool(moves_along or (item.name in _CARRIED and inside > 0.3 and item.motion > 0.3))
@@ -194,7 +202,7 @@ def _is_ridden(box: Box, body: Box) -> bool:
 
 def kind_of(name: str) -> str:
     """Return the group of names that the detector confuses with this one."""
-    return "animal" if name in _ANIMALS else "vehicle" if name in _VEHICLES else name
+    return "animal" if name in ANIMALS else "vehicle" if name in VEHICLES else name
 
 
 def _is_repetition(detection: Detection, other: Detection) -> bool:

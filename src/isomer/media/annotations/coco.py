@@ -23,8 +23,9 @@ from isomer.media.annotations.drawn_masks import (
 from isomer.media.annotations.polygons import mask_to_polygons
 from isomer.media.frame import Source
 from isomer.media.writing.frame_writer import as_text
+from isomer.object_names import CATEGORY_IDS
 
-_CATEGORIES = [{"id": 1, "name": OBJECT_LABEL, "supercategory": OBJECT_LABEL}]
+_OTHER_CATEGORY = max(CATEGORY_IDS.values()) + 1
 
 
 def read_coco(document: dict[str, Any]) -> Annotations:
@@ -85,6 +86,19 @@ def _write_head(source: Source) -> str:
     return f'{{"info": {json.dumps(information)},\n"licenses": [],\n'
 
 
+def _number_categories(labels: Sequence[str]) -> dict[str, int]:
+    """Return the ID of each label: that of the COCO dataset for a name, and 1 if no object has one."""
+    if labels == [OBJECT_LABEL]:
+        return {OBJECT_LABEL: 1}
+    return {label: CATEGORY_IDS.get(label, _OTHER_CATEGORY) for label in labels}
+
+
+def _write_categories(categories: dict[str, int]) -> str:
+    """Return the last entry of a document."""
+    entries = [{"id": number, "name": label, "supercategory": OBJECT_LABEL} for label, number in categories.items()]
+    return f'"categories": {json.dumps(entries)}}}\n'
+
+
 def _image_file(record: dict[str, Any]) -> str:
     """Return the name of the image of a frame, from its record."""
     return as_text(f"{record['name']}.png")
@@ -102,7 +116,7 @@ class COCOWriter(AnnotationWriter):
         yield from json_array(self._images())
         yield ',\n"annotations": '
         yield from json_array(self._annotations())
-        yield f',\n"categories": {json.dumps(_CATEGORIES)}}}\n'
+        yield ",\n" + _write_categories(_number_categories(self._list_labels()))
 
     def _images(self) -> Iterator[dict[str, Any]]:
         width, height = self._source.size
@@ -110,12 +124,13 @@ class COCOWriter(AnnotationWriter):
             yield {"id": image_id, "file_name": _image_file(record), "width": width, "height": height}
 
     def _annotations(self) -> Iterator[dict[str, Any]]:
-        annotation_id = 0
+        annotation_id, categories = 0, _number_categories(self._list_labels())
         for image_id, record in enumerate(self._read_records(), start=1):
             for object_id, entries in record["objects"].items():
                 annotation_id += 1
-                identity = {"id": annotation_id, "image_id": image_id, "category_id": 1, "track_id": int(object_id)}
-                yield {**identity, **entries, "iscrowd": 0, "attributes": {"track_id": int(object_id)}}
+                category, track = categories[self._label(int(object_id))], {"track_id": int(object_id)}
+                identity = {"id": annotation_id, "image_id": image_id, "category_id": category, **track}
+                yield {**identity, **entries, "iscrowd": 0, "attributes": track}
 
 
 class PolygonWriter(COCOWriter):
@@ -135,9 +150,15 @@ class YouTubeVISWriter(AnnotationWriter):
         yield '"videos": [' + json.dumps({"id": 1, **size, "length": self._frame_count})[:-1] + ', "file_names": '
         yield from json_array(_image_file(record) for record in self._read_records())
         yield '}],\n"annotations": '
-        separator = "["
+        separator, categories = "[", _number_categories(self._list_labels())
         for object_id in sorted(self._object_ids):
-            identity = {"id": object_id, "video_id": 1, "category_id": 1, "iscrowd": 0, **size}
+            identity = {
+                "id": object_id,
+                "video_id": 1,
+                "category_id": categories[self._label(object_id)],
+                "iscrowd": 0,
+                **size,
+            }
             yield separator + "\n" + json.dumps(identity)[:-1]
             for plural, key in (("segmentations", "segmentation"), ("bboxes", "bbox"), ("areas", "area")):
                 yield f', "{plural}": '
@@ -145,4 +166,4 @@ class YouTubeVISWriter(AnnotationWriter):
                 yield from json_array(entries and entries[key] for entries in objects)
             yield "}"
             separator = ","
-        yield f'{"[]" if separator == "[" else "]"},\n"categories": {json.dumps(_CATEGORIES)}}}\n'
+        yield f"{'[]' if separator == '[' else ']'},\n{_write_categories(categories)}"

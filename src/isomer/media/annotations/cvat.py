@@ -14,7 +14,7 @@ from xml.sax.saxutils import escape
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.media.annotations.document import OBJECT_LABEL, AnnotationWriter
+from isomer.media.annotations.document import AnnotationWriter
 from isomer.media.annotations.drawn_masks import (
     Annotations,
     Segmentation,
@@ -180,11 +180,11 @@ class CVATWriter(AnnotationWriter):
         name = escape(_NOT_XML.sub("?", as_text(self._source.path.name)))
         yield f"<name>{name}</name>\n<size>{self._frame_count}</size>\n"
         yield f"<mode>interpolation</mode>\n{self._frame_range()}"
-        label = f"<name>{OBJECT_LABEL}</name><type>polygon</type><attributes></attributes>"
-        yield f"<labels><label>{label}</label></labels>\n"
+        label = "<label><name>{}</name><type>polygon</type><attributes></attributes></label>"
+        yield f"<labels>{''.join(map(label.format, self._list_labels()))}</labels>\n"
         yield f"<original_size><width>{width}</width><height>{height}</height></original_size>\n</task>\n</meta>\n"
         for object_id in sorted(self._object_ids):
-            yield f'<track id="{object_id}" label="{OBJECT_LABEL}" source="file">\n'
+            yield f'<track id="{object_id}" label="{self._label(object_id)}" source="file">\n'
             before = None
             for record in self._read_records():
                 entries = record["objects"].get(str(object_id))

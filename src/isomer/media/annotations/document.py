@@ -5,8 +5,9 @@ from __future__ import annotations
 import json
 import tempfile
 from abc import abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack
+from types import MappingProxyType
 from typing import Any
 
 import cv2
@@ -19,7 +20,7 @@ from isomer.media.labels import object_ids
 from isomer.media.writing.frame_writer import FrameWriter
 
 OBJECT_LABEL = "object"
-"""Label of every object in formats that need one."""
+"""Label of an object without a name, in formats that need one."""
 
 
 class DocumentWriter(FrameWriter):
@@ -54,13 +55,22 @@ class AnnotationWriter(DocumentWriter):
 
     _object_ids: frozenset[int] = frozenset()  # of the frames so far
     _frame_count = 0
+    _names: Mapping[int, str] = MappingProxyType({})  # by object ID
 
     def _write_image(self, frame: Frame, image: Pixels) -> None:
         visible_ids = object_ids(image)
         self._object_ids = self._object_ids.union(visible_ids)
         self._frame_count += 1
+        self._names = getattr(frame, "names", self._names)
         objects = {object_id: self._describe(np.asarray(image == object_id, np.uint8)) for object_id in visible_ids}
         self._add_record({"index": frame.index, "name": frame.name, "objects": objects})
+
+    def _label(self, object_id: int) -> str:
+        return self._names.get(object_id, OBJECT_LABEL)
+
+    def _list_labels(self) -> list[str]:
+        """Return the labels of all objects so far, each once."""
+        return list(dict.fromkeys(map(self._label, sorted(self._object_ids)))) or [OBJECT_LABEL]
 
     def _describe(self, mask: NDArray[np.uint8]) -> dict[str, Any]:
         """Return the entries of an object with this mask."""
