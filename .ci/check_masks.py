@@ -1,6 +1,7 @@
 """Hold a folder of masks of examples/clip.mp4 against the scene that the clip was rendered from.
 
 Usage: python .ci/check_masks.py MASKS [SAME_MASKS_BY_ANOTHER_BACK_END]
+       python .ci/check_masks.py CUTOUT.mov     the alpha of a cutout of the clip's first frames
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from pathlib import Path
 
 import numpy as np
 
+from isomer.media import open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import RegionSimilarity
 from isomer.synthetic.car_scene import draw_scene
@@ -18,8 +20,24 @@ FRAMES, SIZE, SEED = 72, (854, 480), (0, 0)
 STEP = 7  # between the compared frames, because rendering is slow; key frames and others take turns
 
 
+def check_cutout(path: Path) -> None:
+    """Compare the alpha of a cutout with the true masks."""
+    similarity, scene = RegionSimilarity(), draw_scene(np.random.default_rng(SEED), SIZE)
+    for frame in open_frames(path):
+        if frame.input_alpha is None:
+            sys.exit(f"{path}: frame {frame.index} is opaque")
+        if frame.index % STEP == 0:
+            similarity.step((frame.input_alpha > 127) * np.uint8(255), scene.render(frame.index)[1])
+    if (mean := similarity.result().mean) < 0.8:
+        sys.exit(f"{path}: J is {mean:.3f} where the clip's true masks ask for 0.8")
+    print(f"{path}: J {mean:.3f}")
+
+
 def main(masks: Path, others: Path | None) -> None:
     """Print what was found; a failed check ends with a message and a code of 1."""
+    if masks.is_file():
+        check_cutout(masks)
+        return
     files = sorted(masks.iterdir())
     if len(files) != FRAMES:
         sys.exit(f"{masks}: {len(files)} masks of {FRAMES} frames")
