@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import cv2
 import numpy as np
 import pytest
 
@@ -19,6 +20,8 @@ from isomer.batch.options import BatchOptions
 from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.formats import BATCH_MANIFEST
+from isomer.masks import iou
+from isomer.media.images.files import read_gray
 from isomer.output_settings import resume_options
 from isomer.results import Results
 from isomer.results.job import job_results
@@ -77,6 +80,16 @@ def test_jobs_keep_their_keys_and_give_all_results(tmp_path: Path) -> None:
     tasks.upgrade(folder, [], 0.5, Limits(), lambda *progress: None)
     assert len(Results.open(job_results(folder))) == len(list(open_preview(folder).frames(range(12)))) == 12
     assert old_files == {path: path.read_bytes() for path in old_files}
+
+
+def test_job_of_format_2_keeps_its_masks_and_its_correction(tmp_path: Path) -> None:
+    (folder,) = Path(shutil.copytree(STORED / "r4/jobs", tmp_path / "jobs")).iterdir()
+    stored = json.loads((folder / "job.json").read_text())
+    assert {"format": 2, **read_job(folder / "job.json").to_dict()}.items() >= stored.items()
+    results = Results.open(job_results(folder))
+    for name, step in (("corrected", results), ("undone", results.at_step(0))):
+        masks = np.vstack([cv2.resize(values, (320, 180)) for values in step.main_maps]) >= 128
+        assert iou(masks, read_gray(STORED / f"r4/masks/job_{name}.png") > 0) > 0.98, name
 
 
 def in_json(name: str, change: Change) -> Callable[[Path], Path]:
