@@ -38,7 +38,7 @@ from isomer.pipeline import find_objects
 from isomer.runtime.uint8_network import Uint8Network
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.motion import Motion
-from isomer.synthetic.scene import Scene
+from isomer.synthetic.scene import Layer, Scene
 
 sys.path.append(str(Path(__file__).parents[1] / "benchmarks"))
 from edge_scene import draw_edge_scene
@@ -179,6 +179,22 @@ def draw_edges(model: str) -> None:
     _grid("edges.jpg", rows, ["frame", *(f"--edges {edges}" for edges in EDGES)])
 
 
+def draw_failures(model: str) -> None:
+    """Show cutouts of scenes that the default quality gets wrong."""
+    scene = _scene(5)
+    width, height = scene.size
+    bars = np.tile(np.where(np.arange(width) % 40 < 4, np.uint8(255), np.uint8(0)), (height, 1))
+    fence = Layer(np.full((height, width, 3), 225, np.uint8), bars, np.eye(3), parallax=0.3)
+    scenes = {
+        "behind bars": replace(scene, layers=[*scene.layers, fence]),
+        "beside a parked car": with_second_car(scene, _scene(3), drives=False),
+    }
+    segmenter = Segmenter(model)
+    results = [list(segmenter(frames_of(one, range(10, 15))))[2] for one in scenes.values()]
+    cutouts = [np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64])) for result in results]
+    _grid("failures.jpg", [[result.image for result in results], cutouts], list(scenes))
+
+
 def draw_flow_images() -> None:
     """Show the flow image and its colors, what a still scene gives, and what the temporal step does."""
     image, flow = frame_and_flow(open_frames(_CLIP), _INDEX)
@@ -284,6 +300,7 @@ def main() -> None:
     draw_outputs(arguments.model)
     draw_objects(arguments.model)
     draw_edges(arguments.model)
+    draw_failures(arguments.model)
     draw_flow_images()
     draw_network(create_model(arguments.model))
 

@@ -19,7 +19,7 @@ import pytest
 import yaml
 
 import isomer
-from isomer.cli.main import build_parser, main
+from isomer.cli.main import add_command, build_parser, main
 from isomer.errors import how_to_install
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
@@ -136,13 +136,13 @@ def test_commands_in_the_readme_table_work(command: str, tmp_path: Path, monkeyp
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     (line,) = re.findall(r"<!-- run -->\n```bash\n(.+)\n```", readme)
     assert '. .venv/bin/activate && pip install ".[demo]" && isomer ' in line
-    if command == "isomer demo":
-        build_parser("demo").parse_args(["demo"])
+    words = shlex.split(command)[1:]
+    if {"demo", "--commercial", "car"} & {*words}:  # one runs until it is ended, the others download the detector
+        build_parser().parse_args(add_command(words))
         return
     write_clip(SceneSource(draw_scene(np.random.default_rng(0), (128, 96)), 4), tmp_path / "clip.mp4")
     cv2.imwrite(str(tmp_path / "beach.jpg"), np.full((60, 80, 3), 200, np.uint8))
     monkeypatch.chdir(tmp_path)
-    words = shlex.split(command)[1:]
     assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "64"])]) == 0
 
 
