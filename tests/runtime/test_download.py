@@ -1,4 +1,4 @@
-"""Weights from the Hub are checked and cached. The real client talks to a server of this test."""
+"""Weights from the Hub are checked and cached. A server of this test stands in for it."""
 
 import hashlib
 import socket
@@ -7,7 +7,6 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import numpy as np
 import pytest
-from huggingface_hub import hf_hub_url
 from onnx import TensorProto, helper
 from safetensors.numpy import save
 
@@ -24,40 +23,36 @@ FILE = HubFile("maker/tiny", "a" * 40, "model.safetensors", len(CONTENT), hashli
 
 
 class Hub(BaseHTTPRequestHandler):
-    def do_HEAD(self):
-        is_known = self.server.content and FILE.url.endswith(self.path)
-        self.send_response(200 if is_known else 403)
-        for name, value in {"X-Repo-Commit": FILE.revision, "ETag": FILE.sha256, "Content-Length": FILE.size}.items():
-            self.send_header(name, str(value))
-        self.end_headers()
+    """Redirects to the file, as the Hub does."""
 
     def do_GET(self):
-        if not FILE.url.endswith(self.path):
-            self.send_error(404)
-            return
-        self.do_HEAD()
-        self.server.downloads += 1
-        self.wfile.write(self.server.content)
+        if self.path == "/file":
+            self.server.downloads += 1
+            self.send_response(200)
+            self.send_header("Content-Length", str(FILE.size))
+            self.end_headers()
+            self.wfile.write(self.server.content)
+        else:
+            is_known = self.server.content and self.path == f"/maker/tiny/resolve/{FILE.revision}/model.safetensors"
+            self.send_response(302 if is_known else 403)
+            self.send_header("Location", "/file")
+            self.end_headers()
 
     def log_message(self, *_):
         pass
 
 
 @pytest.fixture(autouse=True)
-def hub(tmp_path, monkeypatch):
+def hub(cache, tmp_path, monkeypatch):
     with HTTPServer(("127.0.0.1", 0), Hub) as server:
         server.content, server.downloads = CONTENT, 0
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        address = f"http://127.0.0.1:{server.server_port}"
-        monkeypatch.delenv(FOLDER_VARIABLE, raising=False)
-        monkeypatch.setattr("huggingface_hub.constants.ENDPOINT", address)
-        monkeypatch.setattr("huggingface_hub.constants.HF_HUB_OFFLINE", False)
-        monkeypatch.setattr("huggingface_hub.constants.HF_HOME", str(tmp_path / "home"))
-        monkeypatch.setattr("huggingface_hub.constants.HF_HUB_CACHE", str(tmp_path / "hub"))
-        monkeypatch.setattr("huggingface_hub.constants.HF_HUB_DISABLE_IMPLICIT_TOKEN", True)
-        template = address + "/{repo_id}/resolve/{revision}/{filename}"
-        monkeypatch.setattr("huggingface_hub.constants.HUGGINGFACE_CO_URL_TEMPLATE", template)
-        assert hf_hub_url(FILE.repository, FILE.name).startswith(address)
+        for name in (FOLDER_VARIABLE, "HF_HUB_OFFLINE"):
+            monkeypatch.delenv(name, raising=False)
+        monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{server.server_port}/")
+        monkeypatch.setenv("no_proxy", "127.0.0.1")
+        monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+        monkeypatch.setattr("isomer.runtime.download._PAUSES", (0, 0))
         resolve = socket.getaddrinfo
 
         def resolve_server_only(host, port, *arguments, **options):
@@ -70,6 +65,16 @@ def hub(tmp_path, monkeypatch):
         server.shutdown()
 
 
+def test_offline_mode_uses_the_cache_only(hub, monkeypatch):
+    monkeypatch.setenv("HF_HUB_OFFLINE", "1")
+    with pytest.raises(InputError, match="HF_HUB_OFFLINE is set"):
+        fetch_weights(FILE)
+    monkeypatch.setenv("HF_HUB_OFFLINE", "0")
+    fetch_weights(FILE)
+    monkeypatch.setenv("HF_HUB_OFFLINE", "1")
+    assert (fetch_weights(FILE)[1], hub.downloads) == (CONTENT, 1)
+
+
 def test_a_file_is_downloaded_once_and_again_if_the_cache_is_damaged(hub):
     path, content = fetch_weights(FILE)
     assert fetch_weights(FILE) == (path, content) == (path, CONTENT)
@@ -79,11 +84,12 @@ def test_a_file_is_downloaded_once_and_again_if_the_cache_is_damaged(hub):
     assert hub.downloads == 2
 
 
-def test_a_broken_download_is_never_used_or_kept(hub, tmp_path):
-    hub.content = CONTENT[::-1]
+@pytest.mark.parametrize("broken", [CONTENT[::-1], CONTENT[:100]], ids=["changed", "cut"])
+def test_a_broken_download_is_never_used_or_kept(hub, tmp_path, broken):
+    hub.content = broken
     with pytest.raises(InputError, match="arrived damaged"):
         fetch_weights(FILE)
-    assert not [path for path in tmp_path.rglob("*") if path.is_file() and path.read_bytes() == hub.content]
+    assert not [path for path in tmp_path.rglob("*") if path.is_file()]
     hub.content = CONTENT
     assert fetch_weights(FILE)[1] == CONTENT
 

@@ -1,4 +1,7 @@
-"""Weights that are not in the package: fetch them from the Hugging Face Hub, check them, and join them with a graph."""
+"""Weights that are not in the package: fetch them from the Hugging Face Hub, check them, and join them with a graph.
+
+The Hub's own client would add 33 MB to every installation, for one file. Its environment variables apply here too.
+"""
 
 from __future__ import annotations
 
@@ -6,16 +9,21 @@ import hashlib
 import json
 import logging
 import os
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+import time
 from pathlib import Path
 
 from isomer.errors import InputError, reason
-from isomer.weights import HubFile
+from isomer.files import atomic_path, report_write_errors
+from isomer.progress import Progress
+from isomer.runtime.cache import cache_folder
+from isomer.weights import HUB, HubFile
 
 FOLDER_VARIABLE = "ISOMER_DETECTOR"
-"""Environment variable with a folder that has the file; the Hub and its cache are then not used."""
+"""Environment variable with a folder that has the file; the Hub and the cache are then not used."""
 
+_PAUSES = (0, 1, 3)  # seconds before each attempt
+_TIMEOUT, _MAX_TIMEOUT = 30, 3600  # seconds without an answer: by default, and at most
+_MEGABYTE = 10**6
 _FLOAT = 1  # ONNX's number for float32
 
 _log = logging.getLogger(__name__)
@@ -33,14 +41,15 @@ def fetch_weights(file: HubFile) -> tuple[Path, bytes]:
             problem = "damaged or another file" if path.is_file() else "no such file"
             raise InputError(f"{path}: {problem}; save {file.url} there, or unset {FOLDER_VARIABLE}")
         return path, content
-    if (cached := _find_in_cache(file)) and (content := _read_checked(cached, file)):
-        return cached, content
-    path = _download(file, is_replaced=cached is not None)
+    if (cache := cache_folder()) is None:
+        raise _download_error(file, "no writable cache folder")
+    path = cache / f"{file.repository.replace('/', '--')}-{file.revision[:8]}" / file.name
     if (content := _read_checked(path, file)) is None:
-        with suppress(OSError):  # other programs share the cache, and do not check
-            path.resolve().unlink()
-            path.unlink(missing_ok=True)
-        raise _download_error(file, "the file arrived damaged")
+        content = _download(file)
+        with report_write_errors(path):
+            path.parent.mkdir(exist_ok=True)
+            with atomic_path(path) as temporary:
+                temporary.write_bytes(content)
     return path, content
 
 
@@ -49,48 +58,49 @@ def _read_checked(path: Path, file: HubFile) -> bytes | None:
         content = path.read_bytes() if path.stat().st_size == file.size else b""
     except OSError:
         return None
-    return content if hashlib.sha256(content).hexdigest() == file.sha256 else None
+    return content if _is_intact(content, file) else None
 
 
-def _find_in_cache(file: HubFile) -> Path | None:
-    from huggingface_hub import try_to_load_from_cache
-
-    path = try_to_load_from_cache(file.repository, file.name, revision=file.revision)
-    return Path(path) if isinstance(path, str) else None
+def _is_intact(content: bytes, file: HubFile) -> bool:
+    return hashlib.sha256(content).hexdigest() == file.sha256
 
 
-def _download(file: HubFile, is_replaced: bool) -> Path:
-    from huggingface_hub import hf_hub_download
+def _download(file: HubFile) -> bytes:
+    from http.client import HTTPException
+    from urllib.error import HTTPError, URLError
 
-    _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / 1e6))
-    try:
-        with _silence_client():
-            return Path(hf_hub_download(file.repository, file.name, revision=file.revision, force_download=is_replaced))
-    except Exception as error:  # the client and the libraries below it have no common base class
-        _log.debug("", exc_info=True)
-        is_local = isinstance(error, OSError) and error.filename
-        raise _download_error(file, reason(error) if is_local else "the Hub cannot be reached") from error
+    if os.environ.get("HF_HUB_OFFLINE", "").lower() in ("1", "on", "true", "yes"):
+        raise _download_error(file, "HF_HUB_OFFLINE is set")
+    _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / _MEGABYTE))
+    for pause in _PAUSES:
+        time.sleep(pause)
+        try:
+            if _is_intact(content := _request(file), file):
+                return content
+            problem = "it arrived damaged"
+        except HTTPError as error:
+            problem = f"HTTP status {error.code}"
+            error.close()
+        except (OSError, HTTPException, ValueError) as error:  # ValueError: of a variable
+            cause = error.reason if isinstance(error, URLError) else error
+            problem = cause if isinstance(cause, str) else reason(cause)
+    raise _download_error(file, problem)
 
 
-@contextmanager
-def _silence_client() -> Iterator[None]:
-    """Turn off the client's telemetry, and its messages, so that a failure is one line; if quiet, its bar too."""
-    from huggingface_hub import constants
-    from huggingface_hub.utils.tqdm import are_progress_bars_disabled, disable_progress_bars, enable_progress_bars
+def _request(file: HubFile) -> bytes:
+    from urllib.request import urlopen
 
-    logger = logging.getLogger("huggingface_hub")
-    level, hides_bar = logger.level, not (_log.isEnabledFor(logging.INFO) or are_progress_bars_disabled())
-    if hides_bar:
-        disable_progress_bars()
-    logger.setLevel(logging.CRITICAL)
-    was_private, constants.HF_HUB_DISABLE_TELEMETRY = constants.HF_HUB_DISABLE_TELEMETRY, True
-    try:
-        yield
-    finally:
-        logger.setLevel(level)
-        constants.HF_HUB_DISABLE_TELEMETRY = was_private
-        if hides_bar:
-            enable_progress_bars()
+    url = (os.environ.get("HF_ENDPOINT") or HUB).rstrip("/") + file.url.removeprefix(HUB)
+    timeout = max(float(os.environ.get(f"HF_HUB_{step}_TIMEOUT") or _TIMEOUT) for step in ("ETAG", "DOWNLOAD"))
+    count, parts = -(-file.size // _MEGABYTE), []
+    with (
+        urlopen(url, timeout=min(timeout, _MAX_TIMEOUT)) as response,
+        Progress(count, "megabyte", shown=_log.isEnabledFor(logging.INFO)) as bar,
+    ):
+        for _ in range(count):
+            parts.append(response.read(_MEGABYTE))
+            bar.step()
+    return b"".join(parts)
 
 
 def _download_error(file: HubFile, problem: str) -> InputError:
@@ -103,7 +113,7 @@ def _download_error(file: HubFile, problem: str) -> InputError:
 def add_weights(graph: bytes, checkpoint: bytes) -> bytes:
     """Return an ONNX model with the float32 tensors of a safetensors file, under their names.
 
-    Runtimes read external weights only from the graph's own folder and not through links, so not from the Hub's cache.
+    Runtimes read external weights only from the graph's own folder, so neither from the cache nor from a user's.
     Protocol buffers merge when they are concatenated, which spares the package `onnx`.
     """
     start = 8 + int.from_bytes(checkpoint[:8], "little")

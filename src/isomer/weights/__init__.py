@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 BUNDLED_WEIGHTS = Path(__file__).parent
 """Folder of the weights in the package."""
+HUB = "https://huggingface.co"
 
 
 class License(NamedTuple):
@@ -34,7 +35,7 @@ class HubFile(NamedTuple):
     @property
     def url(self) -> str:
         """Address for a browser."""
-        return f"https://huggingface.co/{self.repository}/resolve/{self.revision}/{self.name}"
+        return f"{HUB}/{self.repository}/resolve/{self.revision}/{self.name}"
 
 
 @dataclass(frozen=True)
