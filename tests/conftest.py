@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import pytest
+from color_sam import ColorSam
+from drawn_objects import ColorBackend
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
@@ -124,6 +126,20 @@ def scene() -> Scene:
 @pytest.fixture(scope="session")
 def images(scene: Scene) -> list[np.ndarray]:
     return [scene.render(index)[0] for index in range(12)]
+
+
+@pytest.fixture
+def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let commands and batches, which take no backend object, segment what is not gray."""
+    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
+
+
+@pytest.fixture
+def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
+    """Track by colors instead of with SAM 2, which takes a second for each frame."""
+    sam = ColorSam()
+    monkeypatch.setattr("isomer.tracking.session.load_sam2", lambda _: sam)
+    return sam
 
 
 @pytest.fixture

@@ -291,13 +291,12 @@ def test_segmenter_gives_the_same_ids_as_tracking_its_stored_results(
     options: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Object IDs must not depend on the key frames, or on whether flow and cuts are computed again."""
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: _RedBackend())
     monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)  # only without objects
     frames = []
     for result in two_shots(24):
         result.image[..., 0] = np.where(result.mask(), 255, 0)
         frames.append(result)
-    segmenter = Segmenter("any", size=240, **options)
+    segmenter = Segmenter("any", backend=_RedBackend(), size=240, **options)
     results = list(segmenter(frames, object_threshold=0.4))
     assert {int(object_id) for result in results for object_id in np.unique(result.labels)} >= {0, 1, 2, 3, 4}
     for result, stored in zip(results, track_stream(add_backward_flow(segmenter(frames)), 0.4), strict=True):

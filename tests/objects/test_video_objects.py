@@ -9,7 +9,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from drawn_objects import BLUE, BOXES, HEIGHT, RED, WIDTH, ColorBackend, MovingBox, Position, render_boxes
+from drawn_objects import BLUE, BOXES, HEIGHT, RED, WIDTH, MovingBox, Position, render_boxes
 from palettes import read_palette
 
 from isomer.errors import ArgumentError
@@ -213,8 +213,7 @@ def test_unselected_objects_are_removed() -> None:
 
 
 @pytest.fixture
-def clip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
+def clip(tmp_path: Path, color_network: None) -> Path:
     folder = tmp_path / "clip"
     folder.mkdir()
     for result, _ in render_boxes(BOXES, 20):

@@ -9,7 +9,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from drawn_objects import HEIGHT, RED, WIDTH, ColorBackend, MovingBox, render_boxes
+from drawn_objects import HEIGHT, RED, WIDTH, MovingBox, render_boxes
 
 import isomer
 from isomer.batch.inputs import Video
@@ -30,9 +30,8 @@ TRUTH = np.stack([labels for _, labels in render_boxes(BOXES, 8)])
 
 
 @pytest.fixture
-def clip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder of frames; the network is replaced for the command line and batches too."""
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
+def clip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, color_network: None, color_sam: object) -> Path:
+    """A folder of frames; the networks are replaced for the command line and batches too."""
     monkeypatch.chdir(tmp_path)
     for frame, _ in render_boxes(BOXES, len(TRUTH)):
         write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image)

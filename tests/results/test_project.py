@@ -27,6 +27,8 @@ from isomer.results.project import default_project_path, read_project
 
 COUNT = 40
 
+pytestmark = pytest.mark.usefixtures("color_sam")
+
 
 @pytest.fixture(scope="module")
 def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
@@ -376,9 +378,8 @@ def test_a_bad_correction_is_refused_in_a_line(
 
 
 def test_the_object_at_a_point_is_segmented(
-    project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]], monkeypatch: pytest.MonkeyPatch
+    project: Path, tmp_path: Path, truth: list[NDArray[np.uint8]], color_network: None
 ) -> None:
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
     arguments = ["segment", str(project.with_name("clip")), "--format", "masks", "--size", "256", "-q"]
     x, y = object_center(truth[5], 2)
     assert main([*arguments, "--at", f"{x},{y}@5", "-o", str(tmp_path / "known")]) == 0
@@ -392,9 +393,10 @@ def test_the_object_at_a_point_is_segmented(
 def test_outputs_of_the_object_at_a_point_go_next_to_a_symlinked_video(
     project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
     (tmp_path / "here").mkdir()
     monkeypatch.chdir(tmp_path / "here")
     Path("link").symlink_to(project.with_name("clip"))
-    assert segment_video("link", formats=["masks"], size=256, at="0.5,0.5@5").outputs == (Path("link_masks"),)
+    assert segment_video("link", formats=["masks"], backend=ColorBackend(), at="0.5,0.5@5").outputs == (
+        Path("link_masks"),
+    )
     assert Path("link_masks/00005.png").is_file()

@@ -69,16 +69,16 @@ def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_pat
     assert iou(read_maps(project, drop=[2]) > 127, truth == 1) > 0.88
 
 
-def test_a_shot_is_redrawn_once_and_undone_exactly(project, monkeypatch):
+def test_a_shot_is_redrawn_once_and_undone_exactly(project, color_sam):
     before = read_maps(project)
     correct(project, "--redraw", "0")
     redrawn = read_maps(project)
     assert (redrawn != before).any()
-    with monkeypatch.context() as patch:
-        patch.delattr("isomer.networks.sam2.Sam2.encode")
-        np.testing.assert_array_equal(read_maps(project), redrawn)
-        correct(project, "--undo")
-        np.testing.assert_array_equal(read_maps(project), before)
+    encoded = color_sam.encoded
+    np.testing.assert_array_equal(read_maps(project), redrawn)
+    correct(project, "--undo")
+    np.testing.assert_array_equal(read_maps(project), before)
+    assert color_sam.encoded == encoded > 0
 
 
 def test_a_shot_without_an_object_is_unchanged_and_causes_a_warning(tmp_path):
@@ -94,7 +94,7 @@ def test_a_wrong_time_is_refused(project, capsys, time):
     assert f"--redraw {time}" in capsys.readouterr().err
 
 
-def test_re_still_abbreviates_remove_and_stores_no_redraw_key(project):
+def test_re_still_abbreviates_remove_and_stores_no_redraw_key(project, color_sam):
     correct(project, "--re", "0.81,0.42@0")
     [correction] = json.loads(project.read_text())["corrections"]
     assert (correction["remove"], "redraw" in correction) == ([[0.81, 0.42]], False)

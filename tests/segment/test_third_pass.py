@@ -25,13 +25,12 @@ class ForgetfulBackend(ColorBackend):
         return lambda: maps
 
 
-@pytest.fixture
-def segment(monkeypatch):
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_: ForgetfulBackend())
-    return lambda images, passes=3: [r.mask() for r in Segmenter(passes=passes, key_interval=1, smoothing=0)(images)]
+def segment(images, passes=3):
+    segmenter = Segmenter(passes=passes, key_interval=1, smoothing=0, backend=ForgetfulBackend())
+    return [result.mask() for result in segmenter(images)]
 
 
-def test_a_missing_part_comes_from_other_frames_and_each_shot_has_its_own_object(segment):
+def test_a_missing_part_comes_from_other_frames_and_each_shot_has_its_own_object():
     first_shot = list(render_boxes([MovingBox(RED, (70, 80), lambda n: (40 + 4 * n, 60))], 4))
     second_shot = list(render_boxes([MovingBox(BLUE, (50, 40), lambda n: (220, 20 + 4 * n))], 2))
     images = [frame.image for frame, _ in first_shot] + [
@@ -42,7 +41,7 @@ def test_a_missing_part_comes_from_other_frames_and_each_shot_has_its_own_object
         assert iou(mask, truth > 0) > 0.9
 
 
-def test_a_key_frame_that_the_tracker_skips_is_mended_too():
+def test_a_key_frame_that_the_tracker_skips_is_mended_too(color_sam):
     backend = ForgetfulBackend()
     backend.calls = 1
     frames, truths = zip(*render_boxes([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 9), strict=True)
@@ -50,11 +49,11 @@ def test_a_key_frame_that_the_tracker_skips_is_mended_too():
     assert min(iou(result.mask(), truth > 0) for result, truth in zip(results, truths, strict=True)) > 0.9
 
 
-def test_nothing_is_drawn_in_a_video_without_an_object(segment):
+def test_nothing_is_drawn_in_a_video_without_an_object():
     assert not np.any(segment([frame.image for frame, _ in render_boxes([], 2)]))
 
 
-def test_frames_that_can_be_read_only_once_are_refused(segment):
+def test_frames_that_can_be_read_only_once_are_refused():
     with pytest.raises(InputError, match="passes=3 reads them three times"):
         segment(iter([]))
 

@@ -10,6 +10,7 @@ from isomer import Session
 from isomer.errors import InputError
 from isomer.masks import iou
 from isomer.media.annotations.rle import encode_rle
+from isomer.networks.sam2 import Sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
@@ -21,6 +22,20 @@ BOXES = [MovingBox(RED, (90, 110), lambda n: (20 + 2 * n, 40)), MovingBox(BLUE, 
 FRAMES, TRUTH = zip(*render_boxes(BOXES, COUNT), strict=True)
 IMAGES = [frame.image for frame in FRAMES]
 ON_RED, ON_BLUE = (70, 120), (240, 115)
+
+
+FEATURES = {}
+
+
+@pytest.fixture(autouse=True)
+def shared_features(monkeypatch):
+    """The tests show SAM 2 the same few close-ups, whose features take most of its time."""
+
+    def encode(sam, image, compute=Sam2.encode):
+        key = image.shape, image.tobytes()
+        return FEATURES.get(key) or FEATURES.setdefault(key, compute(sam, image))
+
+    monkeypatch.setattr(Sam2, "encode", encode)
 
 
 def open_session(labels, cuts=()):
@@ -109,6 +124,23 @@ def test_interrupted_tracking_is_finished_after_another_click_and_by_another_ses
         assert worst(later.masks(1), 1) > 0.9
         assert worst(later.masks(2), 2) > 0.9
         assert later.pending == 0
+
+
+def test_a_click_removes_what_lies_in_front_of_an_object():
+    [(frame, truth)] = render_boxes([BOXES[0], MovingBox((150, 30, 90), (30, 30), lambda n: (50, 80))], 1)
+    with Session([frame.image]) as session:
+        session.add(Correction(0, mask=dict(encode_rle(np.minimum(truth, 1)))))
+        mask = session.click(0, 65, 95, remove=True)
+    assert mask[truth == 2].mean() < 0.1
+    assert mask[truth == 1].mean() > 0.9
+
+
+def test_a_loose_box_selects_a_flat_thing_and_not_its_surroundings():
+    image = np.random.default_rng(0).integers(40, 90, (128, 192, 3), np.uint8)
+    image[40:80, 18:58] = 220, 180, 60
+    with Session([image]) as session:
+        session.add(Correction(0, box=(0.05, 0.25, 0.3, 0.45)))
+        assert iou(session.mask(0), image[..., 0] == 220) > 0.8
 
 
 def test_a_painted_mask_stays_as_it_is_and_is_tracked():

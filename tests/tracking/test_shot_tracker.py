@@ -1,13 +1,16 @@
 """The rules around SAM 2, with a stand-in for it: key frames, sudden growth, and what a tracked mask leaves."""
 
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 
 import numpy as np
 import pytest
-from drawn_objects import RED, MovingBox, render_boxes
+from drawn_objects import RED, ColorBackend, MovingBox, render_boxes
 
+from isomer import Session, segment_video
 from isomer.flow.shot import Shot
 from isomer.masks import iou
+from isomer.media.images.files import write_image
+from isomer.media.reading import folder
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
@@ -30,9 +33,51 @@ def test_a_calm_shot_has_fewer_key_frames_than_a_fast_one():
 
 def test_maps_are_interpolated_backward_too():
     shot, truth = open_shot(4, 5)
-    maps = dict(shot.interpolate(104, truth[4].astype(np.float32), 100, truth[0].astype(np.float32)))
+    maps = shot.interpolate(104, truth[4].astype(np.float32), 100, truth[0].astype(np.float32))
     assert list(maps) == [103, 102, 101]
     assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values in maps.items()) > 0.9
+
+
+def track_box(images):
+    with Session(images, detail=0) as session:
+        session.click(0, 45, 100)
+        return list(session.masks())
+
+
+def test_the_tracker_runs_between_key_frames_only_where_the_flow_loses_the_object(color_sam):
+    for jump, most in (0, 2), (1, 5):
+        box = MovingBox(RED, (70, 80), lambda n, jump=jump: (10 + n + 150 * jump * (n > 3), 60))
+        frames, truth = zip(*render_boxes([box], 7), strict=True)
+        with Session([frame.image for frame in frames], detail=0) as session:
+            session.click(0, 45, 100)
+            with (
+                patch.object(Shot, "_select_keys", return_value=[0, 6]),
+                patch.object(color_sam, "attend", wraps=color_sam.attend) as attend,
+            ):
+                assert min(map(iou, session.masks(), np.array(truth) > 0)) > 0.85
+            assert attend.call_count <= most
+
+
+def test_blank_frames_have_no_object_and_repeated_ones_the_same(color_sam):
+    frames, truth = zip(*render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + 2 * n, 60))], 6), strict=True)
+    order = [0, 0, 1, None, 2, 3, None, 3, 4, 4, 4, 5]
+    noise = np.random.default_rng(0).integers(0, 2, (len(order), *frames[0].image.shape), np.uint8)
+    images = [np.full_like(noise[0], RED) if n is None else frames[n].image for n in order] + noise
+    masks = track_box(images)
+    assert [bool(mask.any()) for mask in masks] == [number is not None for number in order]
+    scores = [iou(mask, truth[n] > 0) for mask, n in zip(masks, order, strict=True) if n is not None]
+    assert min(scores) > 0.85, scores
+    for one, other in (0, 1), (8, 9), (8, 10):
+        np.testing.assert_array_equal(masks[one], masks[other])
+
+
+def test_the_object_at_a_point_takes_three_readings_of_the_video(color_sam, tmp_path, monkeypatch):
+    monkeypatch.setattr("isomer.flow.shot._BLOCK", 8)  # so that the shot does not fit into the cache
+    for frame, _ in render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + n, 60))], 48):
+        write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image[::3, ::3])
+    with patch.object(folder, "read_image", wraps=folder.read_image) as read:
+        segment_video(tmp_path / "clip", formats=["masks"], at=(0.2, 0.5, 9), backend=ColorBackend(), detail=0)
+    assert 3 * 48 <= read.call_count <= 3 * 48 + 2  # opening the video reads two frames
 
 
 @pytest.mark.parametrize(("areas", "is_tracked"), [((2, 6, 18, 50), True), ((2, 2, 45, 50), False)])
@@ -63,3 +108,13 @@ def test_the_effect_decides_what_stays_of_an_object(effect, tracked, expected):
         results.set_objects(VideoObjects([], results.frame_times, [(before > 0.5).view(np.uint8)]), [])
         Layers(results, 0, before.shape).draw(Prompt(0, 1, effect=effect), probability)
         assert results.maps[0][0, [10, 30, 70, 110]] / 255 == pytest.approx(expected, abs=0.01)
+
+
+def test_an_object_that_is_split_off_takes_its_scraps_along():
+    """The regions: a toe that the tracker has missed, the tracked object, and another object that touches it."""
+    before, probability = np.float32([[[1, 1, 1]], [[0, 1, 0]]]).repeat([8, 200, 100], 2)
+    with Results() as results:
+        results.append(FrameTime(0, 0), (255 * before).astype(np.uint8))
+        results.set_objects(VideoObjects([], results.frame_times, [before.astype(np.uint8)]), [])
+        Layers(results, 0, before.shape).draw(Prompt(0, 2, source_id=1), probability)
+        assert results.labels[0][0, [0, 100, 250]].tolist() == [2, 2, 1]

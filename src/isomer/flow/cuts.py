@@ -1,4 +1,4 @@
-"""Find the cuts of a video. A flash or a fade is no cut."""
+"""Find the cuts of a video, and its blank and repeated frames. A flash or a fade is no cut."""
 
 from __future__ import annotations
 
@@ -26,6 +26,8 @@ _MIN_CORRELATION = 0.4
 _MAX_FLASH = 4  # frames; a longer flash is recognized only if the scene remains visible
 _BLANK_RANGE = 8  # levels by which noise and compression vary the thumbnail of a flat color
 _FADED_RANGE = 64  # levels below which a histogram has too few bins to tell scenes apart
+_BLOCK = 4  # side of the squares of pixels whose means are compared
+_MAX_NOISE = 3  # levels by which compression changes these means in a repeated frame
 
 
 class _Thumbnail(NamedTuple):
@@ -67,6 +69,15 @@ def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _A
 def is_blank(image: NDArray[np.uint8]) -> bool:
     """Whether an RGB image [H, W, 3] is one flat color, such as a black leader or the end of a fade."""
     return _is_flat(_shrink(image))
+
+
+def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
+    """Whether two RGB images of one size differ only by the noise of compression."""
+    if cv2.norm(first[::16], second[::16], cv2.NORM_INF) > 8 * _MAX_NOISE:  # decides most frames in little time
+        return False
+    size = (max(1, first.shape[1] // _BLOCK), max(1, first.shape[0] // _BLOCK))
+    first_means, second_means = (cv2.resize(image, size, interpolation=cv2.INTER_AREA) for image in (first, second))
+    return cv2.norm(first_means, second_means, cv2.NORM_INF) <= _MAX_NOISE
 
 
 def _is_flat(thumbnail: NDArray[np.uint8]) -> bool:

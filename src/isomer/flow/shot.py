@@ -9,9 +9,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.flow.cuts import is_blank
 from isomer.flow.dis import DISFlow
 from isomer.flow.interpolation import interpolate
-from isomer.masks import Probability
+from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Probability, iou
 from isomer.media import Frame
 from isomer.media.images.resize import downscale, network_size
 
@@ -22,6 +24,7 @@ KEY_INTERVAL = 6
 _BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
 _CACHED_BLOCKS = 4  # two for each direction of tracking; at most 300 MB
 _MAX_MOTION = 0.06  # of the fastest pixels between two key frames, as a fraction of the diagonal
+_MIN_AGREEMENT = 0.8  # IoU of the masks of two key frames, moved to their middle, from which on they are interpolated
 
 
 class Shot:
@@ -74,17 +77,29 @@ class Shot:
 
     def interpolate(
         self, start: int, start_map: Probability, end: int, end_map: Probability
-    ) -> Iterator[tuple[int, Probability]]:
-        """Yield the positions and maps of the frames between two, from `start` toward `end`, which may be earlier."""
+    ) -> dict[int, Probability] | None:
+        """Return the maps of the frames between two by position, from `start` toward `end`, which may be earlier.
+
+        None if the flow loses the object: a frame is blank, or it brings different masks from the two to the middle.
+        """
         if abs(end - start) < 2:
-            return
+            return {}
         direction = 1 if end > start else -1
         first, *between, last = (Frame(n, self.image(n), 0.0, "") for n in range(start, end + direction, direction))
+        if any(is_blank(frame.image) for frame in (first, *between, last)):
+            return None
         match = KeyFrameMatcher(MAP_SIZE)
         match([], first, starts_shot=True)
         interval = match(between, last, starts_shot=False)
         assert interval is not None
-        yield from ((frame.index, values) for frame, values in interpolate(start_map, end_map, interval.between))
+        middle = interval.between[len(between) // 2]
+        one, other = (
+            warp_backward(resize_map(values, *link.confidence.shape), link.flow) >= 0.5
+            for values, link in ((start_map, middle.to_before), (end_map, middle.to_after))
+        )
+        if (one.any() or other.any()) and iou(one, other) < _MIN_AGREEMENT:
+            return None
+        return {frame.index: values for frame, values in interpolate(start_map, end_map, interval.between)}
 
     def _select_keys(self, block: int) -> list[int]:
         """Return the key frames of a block. They depend on no other block, so that no other has to be read."""

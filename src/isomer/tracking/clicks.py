@@ -89,7 +89,7 @@ class ClickReader:
             # From one point SAM 2 hardly trusts a whole small person; more points show whether it is one.
             points = [*prompt.add, *spread_points(max((c.mask for c in candidates), key=np.count_nonzero), 4)]
             whole = max(self._filter(close_up.decode(points, remove), points, remove), key=lambda c: c.quality)
-            thing = whole if whole.quality > _CLEAR else thing
+            thing = whole if whole.quality > _CLEAR and whole.mask.mean() < 3 * _SMALL else thing
         owner = prompt.object_id or self._find_covered(thing.mask) or self._find_attached(thing.mask | clicked)
         own = self._layers.mask_of(owner)
         if coverage(own, thing.mask) > 0.5:
@@ -153,12 +153,14 @@ class ClickReader:
         candidates = close_up.decode([*add, *points[:3]], remove, box_around(rest))
         for count in 1, 3, 6:
             candidates += close_up.decode([*add, *points[:count]], remove)
-        best = max(self._filter(candidates, add, remove), key=lambda c: c.quality + iou(c.mask, rest))
+        candidates = self._filter(candidates, add, remove)
+        best = max(candidates, key=lambda c: c.quality + iou(c.mask, rest) - coverage(c.mask, removed) / 2)
         # What is neither part of the best mask nor connected to the points is something else, such as a third dancer.
         others = subtract(own, best.mask)
         others &= ~touched_regions(others, clicked | removed)
         others = touched_regions(others, depth_in(others) > 0.5 * depth_in(best.mask).max())
-        logits = np.where(others, CERTAIN, best.logits)
+        # SAM 2 rarely leaves out what lies in front of an object, even at a point to remove.
+        logits = np.select([others, removed], [CERTAIN, -CERTAIN], best.logits)
         effect = Effect.TRIM if iou(logits > 0, own) > 0.75 else Effect.REPLACE
         return replace(prompt, effect=effect), logits
 

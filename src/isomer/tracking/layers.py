@@ -18,6 +18,7 @@ from isomer.tracking.prompt import Effect, Prompt
 _SURE = 0.9  # mean probability from which on a region stays that the tracker does not confirm
 _SUPPORT = np.float32(0.9)  # weight of the logits that the object had, beside those of the tracker
 _UNSURE = 0.02  # probability of the tracker above which they count
+_SCRAP = 0.05  # fraction of an object's area below which a region beside it is no object of its own
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
 
 
@@ -48,10 +49,14 @@ class Layers:
     def draw(self, prompt: Prompt, probability: Probability) -> None:
         """Store the frame with a new map of a prompt's object, of this shape, in front of the other objects."""
         own = self.mask_of(prompt.object_id)
-        if prompt.effect in (Effect.EXTEND, Effect.TRIM):  # where the tracker is unsure, the object stays as it was
+        # Where the tracker is unsure, the object stays as it was, unless the user has found too much in it.
+        if prompt.effect in (Effect.EXTEND, Effect.TRIM) and (prompt.add or not prompt.remove):
             supported = to_probability(to_logits(probability) + _SUPPORT * to_logits(self.probability))
             probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
         mask = probability >= self._results.threshold
+        if prompt.source_id:  # toes and the like, which the tracker has missed, would float beside the other object
+            scraps = _find_scraps(subtract(self.mask_of(prompt.source_id), mask), mask)
+            probability, mask = np.where(scraps, self.probability, probability), mask | scraps
         others = self.mask & ~own
         touched = touched_regions(others, mask)
         stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
@@ -91,3 +96,11 @@ class Layers:
         is_owned[list(ids)] = True
         is_owned[0] = False
         return is_owned[self.owners]
+
+
+def _find_scraps(rest: Mask, mask: Mask) -> Mask:
+    """Return the small regions of `rest` that border on a mask."""
+    attached = touched_regions(rest, cv2.dilate(mask.view(np.uint8), _BORDER) > 0)
+    _, regions = cv2.connectedComponents(attached.view(np.uint8))
+    is_small = np.bincount(regions.ravel()) < _SCRAP * np.count_nonzero(mask)
+    return np.asarray(attached & is_small[regions], bool)

@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
-from isomer.flow.cuts import split_into_shots
+from isomer.flow.cuts import is_repeated, split_into_shots
 from isomer.flow.shot import KEY_INTERVAL, Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, to_probability
@@ -139,7 +139,7 @@ class Session:
 
     def track_proposal(self, prompts: Sequence[Prompt]) -> Iterator[int]:
         """Carry one object's prompts through their shot at once, so that the next proposal can depend on its masks."""
-        return self._run_task(prompts, set())
+        return self._run_task(prompts, set(), set())
 
     def track(self) -> Iterator[int]:
         """Carry all new prompts through their shots, outward; yield the position of each frame once it is stored.
@@ -282,11 +282,12 @@ class Session:
         for count, task in enumerate(tasks, 1):
             # The frames of later corrections show these already.
             corrected = {later[0].position for later in tasks[count:] if _is_about(later[0], task[0])}
-            yield from self._run_task(task, corrected)
+            yield from self._run_task(task, corrected, {later[0].position for later in tasks[count:]})
         self.results.commit()
         self._restart()
 
-    def _run_task(self, prompts: Sequence[Prompt], corrected: set[int]) -> Iterator[int]:
+    def _run_task(self, prompts: Sequence[Prompt], corrected: set[int], waiting: set[int]) -> Iterator[int]:
+        """Track one object through its shot; later prompts wait in some frames, and have corrected it in some."""
         prompt = prompts[0]
         tracker = self._open_tracker(prompt.position)
         is_user = len(prompts) == 1 and prompt.mask is not None and len(self.results.steps) > 1
@@ -302,15 +303,36 @@ class Session:
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
             frames = (TrackedFrame(position, np.zeros((1, 1), np.float32), is_key=False) for position in positions)
-        shape, is_clear = tracker.shot.map_shape(prompt.position), False
-        for frame in frames:
-            if frame.position not in fixed:
-                probability = self._add_detail(tracker.shot, frame._replace(probability=resize_map(frame[1], *shape)))
-                Layers(self.results, frame.position, shape).draw(prompt, probability)
+        painted = {self._positions[correction.frame] for correction in self.results.corrections if correction.mask}
+        is_clear = False
+        for position in self._draw(tracker.shot, prompt, frames, fixed, unique=waiting | painted):
             is_clear = True
-            yield frame.position
+            yield position
         if not is_clear and len(self.results.steps) > 1:
             self._warn_unclear(prompt.position)
+
+    def _draw(
+        self, shot: Shot, prompt: Prompt, frames: Iterable[TrackedFrame], fixed: set[int], unique: set[int]
+    ) -> Iterator[int]:
+        """Store tracked frames but for `fixed` ones. A repeated frame gets the same result, unless it is `unique`."""
+        held: dict[bool, tuple[int, NDArray[np.uint8]]] = {}  # the first of the equal frames on each side of the start
+        start = None
+        for frame in frames:
+            position, image, shape = frame.position, shot.image(frame.position), shot.map_shape(frame.position)
+            if start is None:
+                start, held = position, dict.fromkeys((False, True), (position, image))
+            source, source_image = held[position > start]
+            is_same = position != start and is_repeated(source_image, image)
+            if not is_same:
+                held[position > start] = position, image
+            if position in fixed:
+                pass
+            elif is_same and position not in unique:
+                self.results.write(position, self.results.maps[source], self.results.labels[source], [prompt.object_id])
+            else:
+                probability = self._add_detail(shot, frame._replace(probability=resize_map(frame.probability, *shape)))
+                Layers(self.results, position, shape).draw(prompt, probability)
+            yield position
 
     def _find_painted(self, object_id: int) -> set[int]:
         """Return the positions of the frames whose last correction of an object is a mask."""

@@ -10,12 +10,13 @@ from typing import NamedTuple
 
 import numpy as np
 
+from isomer.flow.cuts import is_blank
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
 from isomer.networks.sam2 import Memory, Sam2
 from isomer.tracking.close_up import CERTAIN, CloseUp, place_window, prefer_large
-from isomer.tracking.geometry import box_around, cell_at, draw_box, draw_points, spread_points
+from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points, spread_points
 from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
@@ -81,6 +82,7 @@ class Tracker:
         if prompt.box:
             add = prompt.add or (spread_points(inside, 1) if inside.mean() > _LARGE_BOX else ())
             candidates = close_up.decode(add, prompt.remove, prompt.box)
+            candidates = [c for c in candidates if not _surrounds(c.mask, inside)] or candidates
             best = max(candidates, key=lambda c: c.quality + 2 * iou(draw_box(box_around(c.mask), shape), inside))
             return np.where(inside, best.logits, -CERTAIN)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
@@ -98,20 +100,36 @@ class Tracker:
         references = self._create_references(prompts)
         if not references:
             return
-        start = next(iter(references))
-        first = _Trail(self, references)
-        logits = first.advance(start, read_mask(start), [prompt for prompt in earlier if prompt.position == start])
-        trails = {1: first, -1: first.copy()}
-        last = dict.fromkeys(trails, TrackedFrame(start, to_probability(_SHARPNESS * logits), is_key=True))
-        yield last[1]
-        for position, direction in self._walk(start, [*references, *(prompt.position for prompt in earlier)]):
+
+        def find(trail: _Trail, position: int) -> TrackedFrame:
+            if position not in references and is_blank(self.shot.image(position)):
+                return TrackedFrame(position, np.zeros(self.shot.map_shape(position), np.float32), is_key=True)
             clicks = [prompt for prompt in earlier if prompt.position == position]
-            logits = trails[direction].advance(position, read_mask(position), clicks)
-            before, key = last[direction], TrackedFrame(position, to_probability(_SHARPNESS * logits), is_key=True)
-            between = self.shot.interpolate(before.position, before.probability, position, key.probability)
-            yield from (TrackedFrame(*frame, is_key=False) for frame in between)
+            logits = trail.advance(position, read_mask(position), clicks)
+            return TrackedFrame(position, to_probability(_SHARPNESS * logits), is_key=True)
+
+        def fill(trail: _Trail, before: TrackedFrame, after: TrackedFrame) -> Iterator[TrackedFrame]:
+            """Yield the frames between two; where the flow fails, the middle one becomes a key frame."""
+            maps = self.shot.interpolate(before.position, before.probability, after.position, after.probability)
+            if maps is not None:
+                yield from (TrackedFrame(*frame, is_key=False) for frame in maps.items())
+                return
+            further = trail.copy()
+            middle = find(further, (before.position + after.position) // 2)
+            yield from fill(trail, before, middle)
+            yield middle
+            yield from fill(further, middle, after)
+
+        start, first = next(iter(references)), _Trail(self, references)
+        yield (key := find(first, start))
+        sides = {1: (first, key), -1: (first, key)}
+        for position, direction in self._walk(start, [*references, *(prompt.position for prompt in earlier)]):
+            trail, before = sides[direction]
+            further = trail.copy()
+            key = find(further, position)
+            yield from fill(trail, before, key)
             yield key
-            last[direction] = key
+            sides[direction] = further, key
 
     def _walk(self, start: int, extra: Iterable[int]) -> Iterator[tuple[int, int]]:
         """Yield the key frames and some others, nearest first, each with its direction from `start`, 1 or -1."""
@@ -202,6 +220,13 @@ class _Trail:
             return rough
         regions = touched_regions(rough, self._mask)
         return regions if regions.sum() > 0.7 * self._mask.sum() else regions | self._mask
+
+
+def _surrounds(mask: Mask, box: Mask) -> bool:
+    """Whether a mask has the rim of a box without its middle: it is the background of what the box means."""
+    depth = depth_in(box)
+    rim, middle = (depth > 0.05 * depth.max()) & (depth < 0.2 * depth.max()), depth > 0.7 * depth.max()
+    return coverage(mask, rim) > 0.5 > coverage(mask, middle)
 
 
 def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:

@@ -1,0 +1,50 @@
+"""A stand-in for SAM 2 that knows the boxes of `drawn_objects` by their colors, for tests of the code around it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.masks import Logits, touched_regions
+from isomer.networks.sam2 import MASK_SIDE, Features, Memory, PointKind, PromptPoint, Proposal
+
+
+class ColorSam:
+    """A thing is a red, green or blue region, or else a disk around a point; in other frames it has the same color.
+
+    Features are the color of each cell, 1 to 3 or 0 for gray; after `attend` their `coarse` is the object's mask.
+    """
+
+    def __init__(self) -> None:
+        self.encoded = 0  # images so far
+
+    def encode(self, image: NDArray[np.uint8]) -> Features:
+        self.encoded += 1
+        small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
+        colors = np.where(np.ptp(small, axis=2) > 70, small.argmax(axis=2) + 1, 0)
+        return Features(colors, colors, colors < 0)
+
+    def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
+        inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
+        return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())
+
+    def attend(self, features: Features, references: Sequence[Memory], previous: Memory | None = None) -> Features:
+        inside, color = references[0]
+        return features._replace(coarse=features.fine == color if color else inside)
+
+    def decode(self, features: Features, points: Sequence[PromptPoint] = ()) -> list[Proposal]:
+        colors, mask = features.fine, features.coarse
+        cells = [
+            (*np.minimum((int(x * MASK_SIDE), int(y * MASK_SIDE)), MASK_SIDE - 1).tolist(), k) for x, y, k in points
+        ]
+        if cells and cells[0][2] == PointKind.TOP_LEFT:
+            box = cv2.rectangle(np.zeros(mask.shape, np.uint8), cells[0][:2], cells[1][:2], 1, cv2.FILLED)
+            mask = (colors > 0) & (box > 0)
+        for x, y, kind in cells:
+            disk = cv2.circle(np.zeros(mask.shape, np.uint8), (x, y), 8, 1, cv2.FILLED) > 0
+            thing = touched_regions(colors == colors[y, x], disk) if colors[y, x] else disk
+            mask = {PointKind.INSIDE: mask | thing, PointKind.OUTSIDE: mask & ~thing}.get(kind, mask)
+        return [Proposal(np.where(mask, 8, -8).astype(np.float32), 0.9, np.zeros(1), bool(mask.any()))] * 4
