@@ -111,7 +111,7 @@ class SegmenterOptions(OptionGroup):
 
     quality: str = option(
         "default",
-        "preset: fast, default or best; single options override it",
+        "preset of options: fast, default or best",
         choices=tuple(QUALITY_PRESETS),
         metavar="Q",
     )
@@ -307,9 +307,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     )
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
     names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
-    commercial: bool = option(
-        False, "use only weights whose licenses allow commercial use; slower, downloads a detector once"
-    )
+    commercial: bool = option(False, "use only weights that allow paid work; downloads a detector")
 
     def __post_init__(self) -> None:
         super().__post_init__()
