@@ -116,7 +116,7 @@ LATER: dict[str, tuple[Callable[[Path], Path], Callable[[Path], object]]] = {
     "project": (in_json("project/a.isomer.json", lambda c: c.update(isomer_project=2)), read_project),
     "project's results": (in_json("project/a.isomer.json", lambda c: c.update(format=3)), read_project),
     "project's key": (in_json("project/a.isomer.json", lambda c: c.update(notes="x")), read_project),
-    "object's key": (in_json("project/a.isomer.json", lambda c: c["objects"][0].update(name="car")), read_project),
+    "object's key": (in_json("project/a.isomer.json", lambda c: c["objects"][0].update(color="red")), read_project),
     "manifest": (in_json("batch/manifest.json", lambda c: c.update(format=2)), read_settings),
     "record's key": (
         in_json("batch/manifest.json", lambda c: next(iter(c["videos"].values())).update(a=1)),
