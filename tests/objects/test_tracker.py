@@ -17,6 +17,7 @@ from isomer.media import SegmentedFrame
 from isomer.model.network import Isomer
 from isomer.objects.tracker import ObjectTracker, track_stream
 from isomer.objects.video_tracker import track_objects
+from isomer.runtime import Backend
 from isomer.segment import Segmenter
 
 WIDTH, HEIGHT = 160, 96
@@ -271,7 +272,7 @@ def two_shots(count: int) -> Iterator[SegmentedFrame]:
         yield result if result.index < count // 2 else replace(result, image=~result.image * np.uint8([0, 1, 0]))
 
 
-class _RedBackend:
+class _RedBackend(Backend):
     """A backend that returns the red channel as the probability."""
 
     stride, workers = 32, 1
