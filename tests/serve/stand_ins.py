@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -18,6 +19,7 @@ from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.results import Results
+from isomer.results.job import job_results
 from isomer.results.results import Step
 from isomer.serve import tasks
 from isomer.serve.options import Limits
@@ -46,7 +48,17 @@ class Eraser:
     """A session in which any correction empties all frames. It spreads to three, then waits for `release`."""
 
     def __init__(self, frames: object, results: Results, options: VideoOptions) -> None:
-        self.results, self._folder, self.pending = results, frames.path.parent, len(results)
+        self.results, self._frames, self.pending = results, frames, len(results)
+
+    def __enter__(self) -> Eraser:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        pass
+
+    @property
+    def _folder(self) -> Path:
+        return self._frames.path.parent
 
     def add(self, correction: Correction) -> None:
         if correction.object_id == 99:
@@ -89,15 +101,21 @@ class Eraser:
 class Selector(Eraser):
     """A session that needs no network: a correction changes its frame, and then all others in the same way.
 
-    A point to remove drops its object. A point to add, a box or a mask adds these pixels to an object.
+    A point to remove drops its object. A point to add, a box or a mask adds these pixels to the object there, or to a
+    new one.
     """
 
+    _splits = False
+
     def add(self, correction: Correction) -> None:
-        results, labels = self.results, self.results.labels[correction.frame]
+        position = correction.frame - self.results.frame_times[0].index
+        results, labels = self.results, self.results.labels[position]
         dropped = [int(labels[cell_at(point, labels.shape)]) for point in correction.remove]
         new_id = 1 + max((obj.id for obj in results.objects.objects), default=0)
-        results.begin(correction).prompts = [{"dropped": dropped, "object_id": correction.object_id or new_id}]
-        self._change(correction.frame, results.steps[-1])
+        clicked = [int(labels[cell_at(point, labels.shape)]) for point in correction.add if not self._splits]
+        object_id = correction.object_id or max(clicked, default=0) or new_id
+        results.begin(correction).prompts = [{"dropped": dropped, "object_id": object_id}]
+        self._change(position, results.steps[-1])
         results.commit(is_complete=False)
 
     def track(self) -> Iterator[int]:
@@ -124,6 +142,12 @@ class Selector(Eraser):
             labels[draw_box(box, values.shape)] = prompt["object_id"]
         small_labels = resize_labels(labels, self.results.labels[position].shape)
         self.results.write(position, (labels > 0) * np.uint8(255), small_labels, drawn=[prompt["object_id"]])
+
+
+class Splitter(Selector):
+    """The same, but a point to add is always on a thing of its own."""
+
+    _splits = True
 
 
 def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
@@ -181,6 +205,16 @@ def dying_at_first(folder: Path, options: VideoOptions, limits: Limits, report: 
 def fail_with_quality(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
     """Fail with a message that names the requested quality."""
     raise InputError(f"quality {options.quality}, size {options.preset_values.size}")
+
+
+def segment_with_names(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+    """Segment the bright pixels. With the detector each object is a kite, and the warning says which options ran."""
+    summary = segment_bright(folder, replace(options, names=False, commercial=False), limits, report)
+    results = Results.open(job_results(folder))
+    if options.uses_detector:
+        results.steps[0].objects = [replace(obj, name="kite") for obj in results.steps[0].objects]
+        results.commit()
+    return replace(summary, warning=f"names={options.names} commercial={options.commercial}")
 
 
 def faulty(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:

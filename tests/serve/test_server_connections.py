@@ -130,6 +130,22 @@ def test_a_result_can_be_cancelled_while_it_is_written(
         assert len(unzip(client.get(f"{results}/masks").content)) == 10
 
 
+def test_a_request_that_waits_while_the_server_stops_gets_503_and_no_traceback(
+    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(connection, "GRACE_SECONDS", 0)
+    monkeypatch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    with httpx2.Client(timeout=None) as client, ThreadPoolExecutor(1) as pool:
+        with serve_queue(queue) as client.base_url:
+            results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
+            request = pool.submit(client.get, f"{results}/masks")
+            while not client.get(results).json():
+                time.sleep(0.05)
+        assert request.result().status_code == 503
+    assert "Traceback" not in capfd.readouterr().err
+
+
 def test_a_stream_of_events_has_comments_while_nothing_changes(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(job_routes, "COMMENT_SECONDS", 0)
     job = Job()

@@ -106,7 +106,7 @@ def test_features_are_prepared_on_request(erasing, tmp_path: Path) -> None:
 
 
 def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.held)
+    client = start(stand_ins.held, session=stand_ins.Selector)
     job = submit(client, clip)
     assert (job["width"], job["fps"], job["frames_total"]) == (96, 25, 10)
     address = f"/v1/jobs/{job['id']}"
@@ -147,6 +147,15 @@ def test_bystanders_are_listed_and_shown_on_request(start: Start, tmp_path: Path
     objects = client.get(f"/v1/jobs/{job['id']}/objects").json()["objects"]
     assert [(obj["number"], obj["is_shown"]) for obj in objects] == [(1, True), (2, False)]
     assert (masks(client, job)[0, 40, 150], masks(client, job, keep=[1, 2])[0, 40, 150]) == (0, 255)
+
+
+def test_the_object_at_a_point_is_found_also_if_it_is_left_out(start: Start, tmp_path: Path) -> None:
+    client = start(stand_ins.with_bystanders)
+    job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
+    address = f"/v1/jobs/{job['id']}/objects/at"
+    found = [client.get(address, params={"frame": 1, "x": x, "y": 0.35}).json()["number"] for x in (0.2, 0.5, 0.8, 1)]
+    assert found == [1, None, 2, None]
+    assert [client.get(f"{address}?{query}").status_code for query in ("frame=2", "x=1.5", "y=nan")] == [422] * 3
 
 
 def test_the_timeline_has_thumbnails_and_marks_the_frame_that_differs(start: Start, tmp_path: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import time
 from collections.abc import Mapping
@@ -74,10 +75,12 @@ class AnswerMiddleware:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer a request."""
-        start = time.monotonic()
+        start, is_answered = time.monotonic(), False
 
         async def send_with_headers(message: Message) -> None:
+            nonlocal is_answered
             if message["type"] == "http.response.start":
+                is_answered = True
                 route = getattr(scope.get("route"), "path", "page")
                 self._metrics.count_answer(scope["method"], route, message["status"])
                 headers = MutableHeaders(scope=message)
@@ -86,7 +89,15 @@ class AnswerMiddleware:
                 _log_request(scope, message["status"], time.monotonic() - start)
             await send(message)
 
-        await self._app(scope, receive, send_with_headers if scope["type"] == "http" else send)
+        if scope["type"] != "http":
+            await self._app(scope, receive, send)
+            return
+        try:
+            await self._app(scope, receive, send_with_headers)
+        except asyncio.CancelledError:  # the server stops while the request waits; uvicorn would log a traceback
+            if not is_answered:
+                refusal = JSONResponse({"detail": "the server stops; try again"}, status.HTTP_503_SERVICE_UNAVAILABLE)
+                await refusal(scope, receive, send_with_headers)
 
 
 def _log_request(scope: Scope, code: int, seconds: float) -> None:

@@ -24,6 +24,7 @@ from isomer.serve.job_routes import create_job_router
 from isomer.serve.proxy import Network, ProxyMiddleware
 from isomer.serve.query import refuse_unknown_parameters
 from isomer.serve.result_routes import create_result_router
+from isomer.weights import NETWORKS
 
 PAGE = Path(__file__).parent / "page"
 _METHODS = ("GET", "HEAD", "POST", "DELETE")
@@ -44,8 +45,17 @@ class Health(BaseModel):
     status: str
 
 
+class Weights(BaseModel):
+    """A set of weights and its terms."""
+
+    name: str
+    purpose: str
+    license: str
+    allows_commercial_use: bool
+
+
 class ServerDescription(BaseModel):
-    """Version and storage of the server; only one that lists its jobs names its folder."""
+    """Version, storage and weights of the server; only one that lists its jobs names its folder."""
 
     version: str
     lists_jobs: bool
@@ -53,6 +63,7 @@ class ServerDescription(BaseModel):
     stored_bytes: int
     storage_limit_bytes: int
     retention_seconds: int | None
+    weights: list[Weights]
 
 
 def create_app(
@@ -112,7 +123,7 @@ def _create_service_router(queue: JobQueue, lists_jobs: bool) -> APIRouter:
 
     @router.get("/v1/server")
     async def describe() -> ServerDescription:
-        """Get the version of the server and the disk space that its jobs use."""
+        """Get the version of the server, the disk space that its jobs use, and the terms of its weights."""
         return ServerDescription(
             version=isomer.__version__,
             lists_jobs=lists_jobs,
@@ -120,6 +131,15 @@ def _create_service_router(queue: JobQueue, lists_jobs: bool) -> APIRouter:
             stored_bytes=queue.store.stored_bytes,
             storage_limit_bytes=queue.store.max_bytes,
             retention_seconds=queue.limits.retention_seconds or None,
+            weights=[
+                Weights(
+                    name=spec.name,
+                    purpose=spec.purpose,
+                    license=spec.license.name,
+                    allows_commercial_use=spec.license.allows_commercial_use,
+                )
+                for spec in NETWORKS.values()
+            ],
         )
 
     as_text = {"content": {"text/plain": {"schema": {"type": "string"}}}}

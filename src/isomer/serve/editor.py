@@ -6,7 +6,7 @@ import asyncio
 import logging
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from isomer.errors import InputError
@@ -187,7 +187,7 @@ class Editor:
         edited = edit_tasks.EditedJob(
             self._store.path(job),
             job.corrections,
-            replace(self._options, quality=job.quality),
+            job.complete(self._options),
             self._store.limits,
             self._open_session,
         )

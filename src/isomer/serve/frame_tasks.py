@@ -1,4 +1,4 @@
-"""Tasks that return single pictures of a finished job, too quickly to be stored or to wait for a download."""
+"""Tasks about single frames of a finished job, too quick to be stored or to wait for a download."""
 
 from __future__ import annotations
 
@@ -22,6 +22,9 @@ from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, open_preview, render_preview
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
+from isomer.tracking.geometry import cell_at
+from isomer.tracking.layers import Layers
+from isomer.tracking.prompt import Point
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 
@@ -46,6 +49,14 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
         *_, frame = read_results(read_frames(source, first, position + 1), excerpt, edges)
         return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))
+
+
+def find_object(folder: Path, limits: Limits, position: int, point: Point, report: Report) -> int | None:
+    """Return the ID of the object whose mask has a point, or None."""
+    results = Results.open(job_results(folder))
+    shape = results.maps[position].shape
+    layers, cell = Layers(results, position, shape), cell_at(point, shape)
+    return int(layers.owners[cell] * layers.mask[cell]) or None
 
 
 def render_thumbnails(folder: Path, limits: Limits, count: int, report: Report) -> list[dict[str, Any]]:

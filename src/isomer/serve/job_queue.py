@@ -130,6 +130,8 @@ class JobQueue:
                 folder.mkdir()
                 yield job, folder
                 vars(job).update(await self._check(job, tasks.check, folder) or {})
+                if self.options.commercial and not job.commercial:
+                    raise InputError("project: not for commercial use, as this server demands; submit only the video")
                 await asyncio.to_thread(self.store.measure, job)
                 job.created = time.time()
                 self._put(job)
@@ -215,7 +217,7 @@ class JobQueue:
                 job,
                 self._task,
                 self.store.path(job),
-                replace(self.options, quality=job.quality),
+                replace(job.complete(self.options), names=job.names),
                 self.limits,
                 seconds=self.limits.job_seconds,
                 report=lambda done, total, progress=0.0: self.store.advance(job, done, total, progress, rate(done)),

@@ -41,6 +41,8 @@ _UPLOAD = {
 
 QualityName = Enum("QualityName", {name: name for name in QUALITY_PRESETS}, type=str)  # type: ignore[misc]
 Quality = Annotated[QualityName, Query(description=get_options(VideoOptions)["quality"].description)]
+Names = Annotated[bool, Query(description="find the objects with the detector, and name them")]
+Commercial = Annotated[bool, Query(description="the same, and use only weights whose licenses allow commercial use")]
 Start = Annotated[float, Query(ge=0, allow_inf_nan=False, description="first second of the video to segment")]
 End = Annotated[float | None, Query(gt=0, allow_inf_nan=False, description="second to stop at (default: the end)")]
 FPS = Annotated[
@@ -106,6 +108,8 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         end: End = None,
         fps: FPS = None,
         crop: Crop = None,
+        names: Names = queue.options.names,
+        commercial: Commercial = queue.options.commercial,
     ) -> Job:
         """Submit a video, or its frames, and get a job."""
         if end is not None and end <= start:
@@ -115,7 +119,7 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         stated = excerpt if start > 0 or end is not None else {}
         stated |= {name: value for name, value in {"fps": fps, "crop": crop}.items() if value}
         async with queue.upload(get_upload_size(request, queue.limits)) as (job, folder):
-            job.quality = quality.value
+            job.quality, job.names, job.commercial = quality.value, names, commercial or queue.options.commercial
             if stated:
                 (folder / RANGE).write_text(json.dumps(stated), encoding="utf-8")
             job.name = await receive_form(request, folder, queue.limits)

@@ -7,7 +7,7 @@ import re
 import secrets
 import time
 from collections.abc import Mapping
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field, fields, replace
 from enum import Enum
 from pathlib import Path
 from typing import Any
@@ -85,6 +85,8 @@ class Job:
         undone: Corrections that can be redone, the next one first.
         progress: Done fraction of the segmentation, which may read the video several times; it only rises.
         settings: Any JSON object that a client has stored.
+        names: Whether the detector finds and names the objects.
+        commercial: Whether it does so too, and only weights that allow commercial use are loaded.
     """
 
     id: str = field(default_factory=lambda: secrets.token_urlsafe(16))
@@ -110,6 +112,8 @@ class Job:
     undone: list[dict[str, Any]] = field(default_factory=list)
     progress: float = 0.0
     settings: dict[str, Any] = field(default_factory=dict)
+    names: bool = False
+    commercial: bool = False
 
     def to_dict(self) -> dict[str, Any]:
         """Return the job as in its record and the API; the names of the fields are keys there, and never change."""
@@ -122,7 +126,7 @@ class Job:
     @classmethod
     def from_dict(cls, content: Mapping[str, Any]) -> Job:
         """Create a job from the result of `to_dict`, perhaps that of an earlier version with fewer keys."""
-        values = {"quality": cls.quality, "undone": [], "settings": {}, **content}
+        values = {"quality": cls.quality, "undone": [], "settings": {}, "names": False, "commercial": False, **content}
         values.setdefault("progress", float(values["state"] == JobState.done))
         values |= {"state": JobState(values["state"]), "corrections": _read_corrections(content)}
         return cls(**{key.name: values[key.name] for key in fields(cls)})
@@ -131,6 +135,12 @@ class Job:
     def stem(self) -> str:
         """The name without its suffix."""
         return self.name.rpartition(".")[0] or self.name
+
+    def complete(self, options: VideoOptions) -> VideoOptions:
+        """Return the options of the server with the quality of this job, and with its terms."""
+        if self.commercial:
+            return replace(options, quality=self.quality, commercial=True, model=None, detail=None, passes=None)
+        return replace(options, quality=self.quality, commercial=False)
 
     def check_frame(self, index: int) -> None:
         """Raise an error if the video has no frame of this index, or if it is not segmented yet."""

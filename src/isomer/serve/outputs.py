@@ -99,7 +99,7 @@ class OutputCache:
         """Return the options of a result. Those that do not change it have their defaults, so it is written once."""
         source, _, name = str(values.get("background", "")).partition(":")
         background = {"background": self.find_background(job, name)} if source == UPLOADED else {}
-        options = replace(self.options, **{"objects": False, **values, **background})
+        options = replace(job.complete(self.options), **{"objects": False, "names": False, **values, **background})
         if kind in OUTPUT_FORMATS:
             options = replace(options, formats=(kind,))
             if not OUTPUT_FORMATS[kind].shows_background:

@@ -42,8 +42,8 @@ def export_project(
         save_project(path, renumbered, source, options, video_name)
 
 
-def check_project(folder: Path, limits: Limits) -> None:
-    """Check the project that was uploaded with a video, unpack it, and give the job its frames and its crop."""
+def check_project(folder: Path, limits: Limits) -> VideoOptions:
+    """Check and unpack the project of an upload, give the job its frames and its crop, and return its options."""
     if read_stated(folder):
         raise InputError("project: has its own frames; leave out start, end, fps and crop")
     _unpack(folder / _PROJECT, limits)
@@ -57,6 +57,7 @@ def check_project(folder: Path, limits: Limits) -> None:
     if (options.start, options.end, options.stride) != (None, None, 1):
         stated["frames"] = times[0].index, times[-1].index, options.stride
     (folder / RANGE).write_text(json.dumps(stated), encoding="utf-8")
+    return options
 
 
 def import_project(folder: Path, limits: Limits) -> dict[str, Any]:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from typing import Annotated, Any, Literal
 
 from fastapi import HTTPException, Query, Request, status
+from fastapi.dependencies.models import Dependant
 from pydantic import Field, WrapValidator
 
 from isomer.errors import suggestion
@@ -41,14 +42,17 @@ def read_options(names: Sequence[str], defaults: VideoOptions) -> Callable[..., 
 
 def refuse_unknown_parameters(request: Request) -> None:
     """Refuse a query parameter that the route does not have, which may be a misspelled one."""
-    operations = request.app.openapi()["paths"].get(request.scope["route"].path, {})
-    operation = operations.get("get" if request.method == "HEAD" else request.method.lower(), {})
-    known = [parameter["name"] for parameter in operation.get("parameters", ()) if parameter["in"] == "query"]
+    known = _list_parameters(request.scope["route"].dependant)
     for name in request.query_params:
         if name not in known:
             known_names = f"use {', '.join(known)}" if known else "leave it out"
             detail = f"{name}: no such parameter{suggestion(name, known)}; {known_names}"
             raise HTTPException(status.HTTP_422_UNPROCESSABLE_CONTENT, detail)
+
+
+def _list_parameters(dependant: Dependant) -> list[str]:
+    own = [parameter.alias for parameter in dependant.query_params]
+    return own + [name for other in dependant.dependencies for name in _list_parameters(other)]
 
 
 def _parameter_type(name: str, option: Option) -> object:

@@ -25,6 +25,7 @@ from isomer.serve.query import read_options
 from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, TIMELINE
 
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
+Coordinate = Annotated[float, Query(ge=0, le=1, description="fraction of the frame's width or height")]
 
 
 class FrameTimes(BaseModel):
@@ -37,6 +38,7 @@ class ListedObject(BaseModel):
     """An object of a job, as `isomer objects --json` lists it; see docs/objects.md."""
 
     number: int
+    name: str | None = None  # only if the detector has found it
     frames: int
     start: float
     end: float
@@ -52,6 +54,12 @@ class ObjectList(BaseModel):
     """The objects of a job."""
 
     objects: list[ListedObject]
+
+
+class ObjectAtPoint(BaseModel):
+    """ID of the object at a point, also of one that is left out; None on the background."""
+
+    number: int | None
 
 
 class Timeline(BaseModel):
@@ -164,6 +172,13 @@ def create_result_router(queue: JobQueue) -> APIRouter:
     async def objects(job_id: str, values: dict[str, Any] = object_options) -> Any:
         """List the objects as `isomer objects --json` does, each with a `thumbnail`, a data URL."""
         return FileResponse(await queue.results.get(find(job_id), OBJECTS, values), media_type="application/json")
+
+    @router.get("/objects/at")
+    async def object_at(job_id: str, frame: int = 0, x: Coordinate = 0.5, y: Coordinate = 0.5) -> ObjectAtPoint:
+        """Get the object at a point of a frame as it is now, without waiting for corrections to spread."""
+        job = find(job_id)
+        job.check_frame(frame)
+        return ObjectAtPoint(number=await queue.render(job, frame_tasks.find_object, frame, (x, y)))
 
     @router.get("/project", response_class=FileResponse)
     async def project(job_id: str, values: dict[str, Any] = project_options) -> Any:

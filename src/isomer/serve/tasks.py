@@ -28,7 +28,7 @@ from isomer.media import Frame, FrameSource
 from isomer.media.images.files import is_still_image
 from isomer.media.writing.background import open_background
 from isomer.options import SegmenterOptions, VideoOptions
-from isomer.pipeline import segment_to_results
+from isomer.pipeline import detect_to_results, segment_to_results
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.segment import Segmenter
@@ -57,16 +57,17 @@ class JobSummary:
 
 def load(options: VideoOptions, report: Report) -> None:
     """Load the model, so that the first job does not wait for it."""
-    _load_segmenter(options)
+    if not options.uses_detector:
+        _load_segmenter(options)
 
 
 def check(folder: Path, limits: Limits, report: Report) -> dict[str, Any]:
-    """Check the upload of a job, and return the fields of the job that its header states."""
+    """Check the upload of a job, and return the fields of the job that its header and its project state."""
     with shorten_paths(folder):
-        if (folder / PROJECT_FILES).exists():
-            check_project(folder, limits)
+        terms = {"commercial": check_project(folder, limits).commercial} if (folder / PROJECT_FILES).exists() else {}
         source = check_upload(folder, limits)
-    return {"frames_total": source.count, "width": source.size[0], "height": source.size[1], "fps": float(source.fps)}
+    width, height = source.size
+    return {"frames_total": source.count, "width": width, "height": height, "fps": float(source.fps), **terms}
 
 
 def check_background(path: Path, limits: Limits, report: Report) -> None:
@@ -99,8 +100,13 @@ def segment(
             progress.count_segmented()
 
         with create_preview(folder, source) as add_to_preview:
-            frames = LimitedFrames(source, limits, progress.count_read)
-            segment_to_results(segmenter or _load_segmenter(options), frames, results, show)
+            if options.uses_detector:
+                for _ in LimitedFrames(source, limits, lambda: None):  # the detector reads the source itself
+                    pass
+                detect_to_results(source, results, options, show, progress.advance)
+            else:
+                frames = LimitedFrames(source, limits, progress.count_read)
+                segment_to_results(segmenter or _load_segmenter(options), frames, results, show)
         update_preview(folder, source, results.main_maps)
     warning = next((str(item.message) for item in caught if issubclass(item.category, UserWarning)), None)
     return JobSummary(len(results), *source.size, float(source.fps), warning)
@@ -113,6 +119,9 @@ class _Progress:
         self._total, self._passes, self._report = source.count, options.preset_values.passes, report
         self._read = self._segmented = 0
         report(0, source.count)
+
+    def advance(self, fraction: float) -> None:
+        self._report(self._segmented, self._total, _MAX_PROGRESS * fraction)
 
     def count_read(self) -> None:
         self._read += 1
