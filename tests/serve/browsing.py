@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import time
 from collections.abc import Iterator
@@ -16,6 +17,9 @@ webdriver = pytest.importorskip("selenium.webdriver", reason="selenium is not in
 SCREENS = {"laptop": (1280, 800), "phone": (390, 844)}
 """Sizes of the window by name."""
 
+JOB = "fetch(`v1/jobs/${location.hash.slice(1)}`).then((response) => response.json())"
+"""Script that fetches the job of the page."""
+
 _FLAGS = (
     "--headless",
     "--no-sandbox",
@@ -25,38 +29,85 @@ _FLAGS = (
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    "--disable-renderer-backgrounding",
     "--enable-unsafe-swiftshader",
 )
 
 
+_RECORD_ERRORS = """
+    addEventListener("error", ({ error }) => (window.uncaught = error?.stack));
+    addEventListener("unhandledrejection", ({ reason }) => (window.uncaught = reason.stack ?? `${reason}`));
+"""
+
+
 @contextmanager
-def open_browser(folder: Path, screen: str = "laptop") -> Iterator[Any]:
-    """Start Chromium with a profile and a folder `downloads` in this folder."""
+def open_browser(folder: Path) -> Iterator[Any]:
+    """Start Chromium with a profile in this folder."""
     chromium = shutil.which("chromium") or shutil.which("google-chrome")
     driver = shutil.which("chromedriver")
     if chromium is None or driver is None:
         pytest.skip("no Chromium with its driver here")
     options = webdriver.ChromeOptions()
     options.binary_location = chromium
-    for flag in (*_FLAGS, f"--user-data-dir={folder / 'profile'}"):
+    for flag in (*_FLAGS, f"--user-data-dir={folder}", "--window-size=1400,1000"):
         options.add_argument(flag)
-    width, height = SCREENS[screen]
-    metrics = {"width": width, "height": height, "pixelRatio": 1.0}
-    options.add_experimental_option("mobileEmulation", {"deviceMetrics": metrics})
-    options.add_experimental_option("prefs", {"download.default_directory": str(folder / "downloads")})
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     browser = webdriver.Chrome(options, webdriver.ChromeService(driver))
     try:
+        browser.set_script_timeout(1200)
+        browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": _RECORD_ERRORS})
         yield browser
     finally:
         browser.quit()
 
 
+@contextmanager
+def use_browser(browser: Any, screen: str, downloads: Path) -> Iterator[Any]:
+    """Give a browser a screen and a folder for downloads; afterwards it forgets the page."""
+    width, height = SCREENS[screen]
+    metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": screen == "phone"}
+    browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+    browser.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": str(downloads)})
+    set_scheme(browser, "light")
+    errors(browser)
+    try:
+        yield browser
+    finally:
+        browser.execute_script("try { localStorage.clear(); sessionStorage.clear(); } catch {}")
+        browser.get("about:blank")
+
+
+def set_scheme(browser: Any, scheme: str) -> None:
+    """Make the system light or dark. With reduced motion, the page plays only on request."""
+    features = {"prefers-color-scheme": scheme, "prefers-reduced-motion": "reduce"}
+    media = {"features": [{"name": name, "value": value} for name, value in features.items()]}
+    browser.execute_cdp_cmd("Emulation.setEmulatedMedia", media)
+
+
 def until(browser: Any, condition: str) -> Any:
-    """Wait for a JavaScript expression to be true, and return it."""
-    while not (value := browser.execute_script(f"return {condition}")):
-        time.sleep(0.05)
+    """Wait for a JavaScript expression to be true, and return it; fail if a script of the page has failed."""
+    script = f"""return (async () => {{
+        for (const end = performance.now() + 5000; performance.now() < end; ) {{  // the driver has a time limit
+          if (window.uncaught) throw new Error(uncaught);
+          const value = await ({condition});
+          if (value) return value;
+          await new Promise((resolve) => setTimeout(resolve, 40));
+        }}
+    }})()"""
+    while not (value := browser.execute_script(script)):
+        pass
     return value
+
+
+def until_state(browser: Any, text: str = "") -> None:
+    """Wait until the player of a finished job has nothing left to do, and counts its corrections with this text."""
+    state = "document.getElementById('correction-state').textContent"
+    until(browser, f"document.getElementById('job-progress').hidden && {state} === '{text}'")
+
+
+def read_job(browser: Any) -> dict[str, Any]:
+    """Return the job of the page as the server has it."""
+    return browser.execute_script(f"return {JOB}")
 
 
 def is_shown(view: str) -> str:
@@ -71,6 +122,8 @@ def open_video(browser: Any, address: str, video: Path) -> None:
     until(browser, f"{is_shown('player')} || {is_shown('failure')}")
     reason = browser.find_element("id", "reason").text
     assert not reason, reason
+    until_state(browser)
+    until(browser, "document.getElementById('position').textContent")
 
 
 def choose_video(browser: Any, video: Path) -> None:
@@ -81,9 +134,14 @@ def choose_video(browser: Any, video: Path) -> None:
     browser.find_element("id", "begin").click()
 
 
-def choose_view(browser: Any, view: str) -> None:
-    """Choose what the picture shows."""
-    browser.execute_script("document.querySelector(`[name=view][value=${arguments[0]}]`).click()", view)
+def choose(browser: Any, name: str, value: str) -> None:
+    """Choose a view, a background, edges or a tool."""
+    browser.execute_script(f"document.querySelector('[name={name}][value=\"{value}\"]').click()")
+
+
+def until_segmented(browser: Any, count: int) -> None:
+    """Wait until the player shows a running job with this number of frames."""
+    until(browser, f"document.getElementById('segmented-step').textContent.startsWith('Frame {count}')")
 
 
 def go_to_frame(browser: Any, frame: int) -> None:
@@ -131,7 +189,7 @@ def drag(browser: Any, name: str, *points: tuple[float, float]) -> None:
         (round(rectangle["x"] + u * rectangle["width"]), round(rectangle["y"] + v * rectangle["height"]))
         for u, v in points
     ]
-    actions = webdriver.ActionChains(browser).w3c_actions
+    actions = webdriver.ActionChains(browser, duration=0).w3c_actions
     actions.pointer_action.move_to_location(*start).pointer_down().move_to_location(*end).pointer_up()
     actions.perform()
 
@@ -143,40 +201,41 @@ def read_pixel(browser: Any, x: float, y: float) -> list[int]:
 
 def read_pixels(browser: Any, points: list[tuple[float, float]]) -> list[list[int]]:
     """Return the RGB of the picture at points, fractions of its sides, all of one frame."""
-    return browser.execute_script(
-        """
-        const canvas = document.getElementById("canvas");
-        const copy = document.createElement("canvas");
-        [copy.width, copy.height] = [canvas.width, canvas.height];
-        const context = copy.getContext("2d");
+    return browser.execute_script(f"return {_read_pixels(points)}")
+
+
+def _read_pixels(points: list[tuple[float, float]]) -> str:
+    return f"""((canvas) => {{
+        const copy = new OffscreenCanvas(canvas.width, canvas.height);
+        const context = copy.getContext("2d", {{ willReadFrequently: true }});
         context.drawImage(canvas, 0, 0);
-        return arguments[0].map(([x, y]) =>
+        return {json.dumps(points)}.map(([x, y]) =>
           Array.from(context.getImageData(x * canvas.width, y * canvas.height, 1, 1).data.slice(0, 3)));
-        """,
-        points,
-    )
+    }})(document.getElementById("canvas"))"""
 
 
-def until_pixel(browser: Any, point: tuple[float, float], rgb: list[int]) -> None:
+def until_pixel(browser: Any, point: tuple[float, float], rgb: list[int], tolerance: int = 0) -> None:
     """Wait until the picture has a color at a point."""
-    while read_pixel(browser, *point) != rgb:
+    is_near = f"(value, channel) => Math.abs(value - {rgb}[channel]) <= {tolerance}"
+    until(browser, f"document.getElementById('canvas').width && {_read_pixels([point])}[0].every({is_near})")
+
+
+def download(browser: Any, folder: Path, format_name: str | None = None) -> Path:
+    """Download a format from the menu, or that of the large button; it replaces the files that the folder has."""
+    for path in folder.glob("*"):
+        path.unlink()
+    if format_name:
+        browser.find_element("id", "more-formats").click()
+    selector = f"#formats [data-format='{format_name}']" if format_name else "#download-likely"
+    browser.find_element("css selector", selector).click()
+    until(browser, "document.getElementById('download-progress').hidden")
+    while not (paths := list(folder.glob("*"))) or any(_is_partial(path) for path in paths):
         time.sleep(0.05)
+    return paths[0]
 
 
-def download(browser: Any, folder: Path, format_name: str) -> Path:
-    """Download a format from the menu and return its file."""
-    folder.mkdir(exist_ok=True)
-    before = set(folder.iterdir())
-    browser.find_element("id", "more-formats").click()
-    browser.find_element("css selector", f"#formats [data-format='{format_name}']").click()
-    return await_file(browser, folder, before)
-
-
-def await_file(browser: Any, folder: Path, before: set[Path]) -> Path:
-    """Wait for a new file that is complete."""
-    while not (new := [path for path in folder.glob("[!.]*") if path not in before and path.suffix != ".crdownload"]):
-        time.sleep(0.05)
-    return new[0]
+def _is_partial(path: Path) -> bool:
+    return path.name.startswith(".") or path.suffix == ".crdownload"
 
 
 def errors(browser: Any) -> list[str]:

@@ -34,13 +34,21 @@ def quick_workers(cache: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr("isomer.serve.worker_process.multiprocessing", workers)
 
 
-@pytest.fixture
-def browser(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Any]:
-    """Chromium; an indirect parameter chooses the screen."""
+@pytest.fixture(scope="module")
+def chromium(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     from browsing import open_browser
 
-    with open_browser(tmp_path, getattr(request, "param", "laptop")) as browser:
+    with open_browser(tmp_path_factory.mktemp("profile")) as browser:
         yield browser
+
+
+@pytest.fixture
+def browser(request: pytest.FixtureRequest, chromium: Any, tmp_path: Path) -> Iterator[Any]:
+    """Chromium with the folder `downloads`; an indirect parameter chooses the screen."""
+    from browsing import use_browser
+
+    with use_browser(chromium, getattr(request, "param", "laptop"), tmp_path / "downloads"):
+        yield chromium
 
 
 @pytest.fixture

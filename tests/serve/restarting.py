@@ -1,4 +1,4 @@
-"""A server that stops and starts again."""
+"""A server for the page that stops and starts again."""
 
 from __future__ import annotations
 
@@ -15,13 +15,24 @@ from isomer.serve.options import Limits
 
 
 class Server:
-    """A server that can be stopped and started again, at the same address, with its jobs; a context manager."""
+    """A server with stand-ins for all networks, which keeps its jobs when it starts again; a context manager.
+
+    It keeps its address too, unless it `is_demo`: then it has another port each time, and lists its jobs.
+    """
 
     def __init__(
-        self, folder: Path, segment: Callable[..., Any] = stand_ins.segment_bright, token: str | None = None
+        self,
+        folder: Path,
+        segment: Callable[..., Any] = stand_ins.segment_bright,
+        session: Callable[..., Any] = stand_ins.Selector,
+        *,
+        token: str | None = None,
+        is_demo: bool = False,
+        **options: Any,
     ) -> None:
-        self._folder, self._segment, self._token = folder, segment, token
-        self._stack = ExitStack()
+        limits = Limits(retention_seconds=0) if is_demo else Limits()
+        self._create_queue = lambda: JobQueue(folder, limits, VideoOptions(**options), segment, session)
+        self._token, self._is_demo, self._stack = token, is_demo, ExitStack()
         self.address = "http://127.0.0.1:0"
 
     def __enter__(self) -> Server:
@@ -32,13 +43,8 @@ class Server:
         self.stop()
 
     def start(self) -> None:
-        queue = JobQueue(self._folder, Limits(), VideoOptions(), self._segment)
-        port = int(self.address.rpartition(":")[2])
-        self.address = self._stack.enter_context(serve_queue(queue, self._token, port))
+        port = 0 if self._is_demo else int(self.address.rpartition(":")[2])
+        self.address = self._stack.enter_context(serve_queue(self._create_queue(), self._token, port, self._is_demo))
 
     def stop(self) -> None:
         self._stack.close()
-
-    def restart(self) -> None:
-        self.stop()
-        self.start()

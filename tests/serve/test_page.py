@@ -3,125 +3,203 @@
 from __future__ import annotations
 
 import io
-import zipfile
+import json
 from pathlib import Path
 from typing import Any
+from xml.etree import ElementTree
 
-import av
 import numpy as np
 import pytest
+import stand_ins
 from browsing import (
+    JOB,
     SCREENS,
-    await_file,
-    choose_view,
+    choose,
+    choose_video,
     click_picture,
     download,
     errors,
+    find_rectangle,
     go_to_frame,
     is_shown,
     open_video,
+    read_job,
     set_control,
     until,
     until_pixel,
+    until_segmented,
+    until_state,
 )
 from PIL import Image
 from restarting import Server
-from serving import encode_images, two_squares
+from serving import decode_video, encode_images, gray, two_squares, unzip
 
-ORANGE, BLUE, BACKGROUND = (66 / 192, 60 / 128), (152 / 192, 70 / 128), (20 / 192, 110 / 128)
+from isomer.media import OUTPUT_FORMATS
+
+ORANGE, BLUE, BACKGROUND = (46 / 192, 60 / 128), (152 / 192, 50 / 128), (20 / 192, 110 / 128)  # in frames 0 to 9
 WHITE, BLACK = [255, 255, 255], [0, 0, 0]
+OPENERS = {
+    ".zip": unzip,
+    ".json": json.loads,
+    ".xml": lambda data: ElementTree.fromstring(data).tag,
+    ".webp": lambda data: Image.open(io.BytesIO(data)).convert("RGBA"),
+}
+KEPT = "[...document.querySelectorAll('#objects-found button')].map((button) => button.ariaPressed).join()"
+
+
+def until_unreached(browser: Any, *spans: tuple[int, int]) -> None:
+    """Wait until the timeline covers these spans, each its start and its width in percent."""
+    covers = "[...document.querySelectorAll('#unreached i')].map(({ style }) => `${style.left} ${style.width}`).join()"
+    until(browser, f"{covers} === '{','.join(f'{left}% {width}%' for left, width in spans)}'")
 
 
 @pytest.mark.parametrize("browser", SCREENS, indirect=True)
-def test_a_video_is_uploaded_edited_and_downloaded_across_restarts(browser: Any, tmp_path: Path) -> None:
-    """Upload, trim, choose, correct, give a background, download; the server stops and starts in between."""
-    width = browser.execute_script("return screen.width")
-    folder = tmp_path / "downloads"
-    folder.mkdir()
-    with Server(tmp_path / "jobs") as server:
+def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser: Any, tmp_path: Path) -> None:
+    folder, video = tmp_path / "downloads", encode_images(tmp_path / "two.mp4", two_squares(35))
 
-        def check_width() -> None:
-            assert browser.execute_script("return [document.documentElement.scrollWidth, innerWidth]") == [width, width]
+    def check_layout(*names: str) -> None:
+        script = "return [document.documentElement.scrollWidth, innerWidth, innerHeight]"
+        page_width, width, height = browser.execute_script(script)
+        assert (page_width <= width, (width, height) in SCREENS.values()) == (True, True)
+        for rectangle in (find_rectangle(browser, name) for name in names):
+            assert 0 <= rectangle["top"] < rectangle["bottom"] <= height
 
+    with Server(tmp_path / "jobs", stand_ins.held, is_demo=True) as server:
         browser.get(server.address)
         until(browser, "document.querySelector('[name=quality]')")
-        check_width()
-        browser.find_element("id", "file").send_keys(str(encode_images(tmp_path / "two.mp4", two_squares(50))))
+        check_layout("drop")
+        browser.find_element("id", "file").send_keys(str(video))
         until(browser, is_shown("range"))
-        check_width()
-        set_control(browser, "range-start", 0.4)  # frame 10
-        set_control(browser, "range-end", 1.6)
+        set_control(browser, "range-end", 0.5)
+        check_layout("begin")
         browser.find_element("id", "begin").click()
-        until(browser, is_shown("player"))
-        check_width()
-        assert "128, 30 frames, 25 fps" in browser.find_element("id", "facts").text
-        until(browser, "document.querySelectorAll('#objects-found button').length === 2")
 
-        # Choose: the object on the right is left out.
-        server.restart()
-        go_to_frame(browser, 5)  # the 15th of the file
-        choose_view(browser, "mask")
-        for point, color in ((ORANGE, WHITE), (BLUE, WHITE), (BACKGROUND, BLACK)):
-            until_pixel(browser, point, color)
-        browser.execute_script("document.querySelector('#objects-found button:nth-child(2)').click()")
+        # The first five frames play while the others are held back.
+        until_segmented(browser, 5)
+        browser.find_element("id", "play").click()
+        until(browser, "document.getElementById('position').textContent.startsWith('5 /')")
+        until_pixel(browser, BACKGROUND, BLACK)  # transparent
+        go_to_frame(browser, 4)
+        assert not browser.find_element("id", "download-likely").is_displayed()
+        stand_ins.release(tmp_path / "jobs")
+        until(browser, f"{KEPT} === 'true,true'")
+        go_to_frame(browser, 5)
+        until_state(browser)
+        check_layout("picture", "undo", "timeline", "backgrounds", "download-likely")
+        assert browser.find_element("id", "facts").text == "192 × 128, 13 frames, 25 fps"  # noqa: RUF001
+
+        click_picture(browser, *BLUE)
+        until(browser, f"{KEPT} === 'true,false'")
+        until_state(browser)
+        cutout = download(browser, folder)
+        assert cutout.name == "two_cutout.webm"
+        browser.find_element("css selector", "[name=background][value='#ffffff']").click()
+        until_pixel(browser, BLUE, WHITE)
+        until(browser, f"{JOB}.then(({{ settings }}) => settings.background === '#ffffff')")
+        assert not errors(browser)
+
+    with Server(tmp_path / "jobs", is_demo=True) as server:
+        browser.get(server.address)
+        until(browser, "document.querySelector('#saved-videos small')?.textContent.startsWith('kept until you')")
+        assert " MiB of 20 GiB used" in browser.find_element("id", "storage").text
+        check_layout()
+        browser.find_element("css selector", "#saved-videos a").click()
+        until(browser, f"{KEPT} === 'true,false'")
+        go_to_frame(browser, 5)
+        until_pixel(browser, BLUE, WHITE)
+        images = decode_video(download(browser, folder).read_bytes())
+        assert len(images) == 13
+        assert images[5][50, 152].min() > 240
+        assert np.abs(images[5][60, 46].astype(int) - (220, 180, 60)).max() < 30
+        _, mask = sorted(unzip(download(browser, folder, "masks").read_bytes()).items())[5]
+        assert (gray(mask)[60, 46], gray(mask)[50, 152]) == (255, 0)
+
+
+def test_every_download_opens_and_the_project_does_so_on_the_page(browser: Any, tmp_path: Path) -> None:
+    video = encode_images(tmp_path / "two.mp4", two_squares(2))
+    with Server(tmp_path / "jobs", stand_ins.with_bystanders) as server:
+        open_video(browser, server.address, video)
+        until(browser, f"{KEPT} === 'true,false'")  # a bystander
+        click_picture(browser, *BLUE)  # takes it in
+        browser.find_element("css selector", "#objects-found button").click()
+        until(browser, f"{KEPT} === 'false,true'")
+        assert read_job(browser)["corrections"] == []
+        formats = until(
+            browser, "[...document.querySelectorAll('#formats [data-format]')].map((b) => b.dataset.format)"
+        )
+        assert set(formats) == OUTPUT_FORMATS.keys() - {"zip"} | {"project"}
+        for name in formats:
+            path = download(browser, tmp_path / "downloads", name)
+            assert OPENERS.get(path.suffix, decode_video)(path.read_bytes()), path.name
+        assert path.name == "two_project.zip"
+
+        browser.find_element("id", "new").click()
+        until(browser, is_shown("start"))
+        browser.find_element("id", "file").send_keys(str(path))
+        until(browser, "document.getElementById('notice').textContent.startsWith('Now choose the video')")
+        browser.find_element("id", "file").send_keys(str(video))
+        until(browser, f"{is_shown('player')} && {KEPT} === 'false,true'")
+        choose(browser, "view", "mask")
+        until_pixel(browser, BLUE, WHITE)
+        until_pixel(browser, ORANGE, BLACK)
+
+
+def test_a_click_changes_its_frame_at_once_and_spreads_on_the_timeline(browser: Any, tmp_path: Path) -> None:
+    with Server(tmp_path / "jobs", session=stand_ins.Eraser) as server:
+        open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(10)))
+        go_to_frame(browser, 4)
+        choose(browser, "view", "mask")
+        choose(browser, "tool", "part")
+        until_pixel(browser, ORANGE, WHITE)
+        click_picture(browser, *ORANGE)
+        until_pixel(browser, ORANGE, BLACK)
+        until_unreached(browser, (0, 30), (60, 40))
+        for frame, color in (5, BLACK), (8, WHITE):
+            go_to_frame(browser, frame)
+            until_pixel(browser, ORANGE, color)
+        stand_ins.release(tmp_path / "jobs")
+        until_pixel(browser, ORANGE, BLACK)
+        until_state(browser, "1 correction")
+        until_unreached(browser)
+        assert browser.find_element("css selector", "#marks .correction").get_attribute("style") == "left: 45%;"
+
+
+def test_frames_are_corrected_while_the_job_runs(browser: Any, tmp_path: Path) -> None:
+    with Server(tmp_path / "jobs", stand_ins.held) as server:
+        browser.get(server.address)
+        choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(10)))
+        until_segmented(browser, 5)
+        until_unreached(browser, (50, 50))
+        go_to_frame(browser, 2)
+        choose(browser, "view", "mask")
+        until_pixel(browser, BLUE, WHITE)
+        click_picture(browser, *BLUE)
+        until_pixel(browser, BLUE, BLACK)
+        stand_ins.release(tmp_path / "jobs")
+        until_state(browser, "1 correction")
+        assert browser.find_element("id", "position").text == "3 / 10"
+        go_to_frame(browser, 9)
         until_pixel(browser, BLUE, BLACK)
         until_pixel(browser, ORANGE, WHITE)
 
-        # Correct: a click on the object takes it away, undo brings it back.
-        server.restart()
-        click_picture(browser, *ORANGE)
-        until_pixel(browser, ORANGE, BLACK)
-        until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
-        assert browser.find_element("id", "position").text == "6 / 30"
-        browser.execute_script("document.getElementById('undo').click()")
-        until_pixel(browser, ORANGE, WHITE)
 
-        # A background, and the download that the page suggests for it.
-        server.restart()
-        choose_view(browser, "composite")
-        set_control(browser, "color", "#102030")
-        until_pixel(browser, BLUE, [0x10, 0x20, 0x30])
-        before = set(folder.iterdir())
-        browser.find_element("id", "download-likely").click()
-        with av.open(str(await_file(browser, folder, before))) as container:
-            images = [frame.to_ndarray(format="rgb24") for frame in container.decode(video=0)]
-        assert len(images) == 30
-        assert np.abs(images[5][70, 152].astype(int) - (0x10, 0x20, 0x30)).max() < 8
-        assert np.abs(images[5][60, 66].astype(int) - (220, 180, 60)).max() < 30
-
-        with zipfile.ZipFile(download(browser, folder, "masks")) as archive:
-            masks = [np.asarray(Image.open(io.BytesIO(archive.read(name)))) for name in sorted(archive.namelist())]
-        assert (len(masks), masks[5][60, 66], masks[5][70, 152]) == (30, 255, 0)
-        assert not [error for error in errors(browser) if "ERR_CONNECTION" not in error]
-
-
-def test_the_clicked_frame_changes_before_the_preview_arrives(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs") as server:
-        open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
-        go_to_frame(browser, 15)
-        choose_view(browser, "mask")
-        until_pixel(browser, ORANGE, WHITE)
-        browser.execute_script("""
-            const send = fetch, held = new Promise((resolve) => (window.answer = resolve));
-            window.fetch = (path, ...rest) => path.includes("/preview?") ? (fetch = send) && held : send(path, ...rest);
-        """)
-        click_picture(browser, *ORANGE)
-        until_pixel(browser, ORANGE, BLACK)
-        until(browser, "document.getElementById('correction-state').textContent.startsWith('Updating…')")
-        browser.execute_script("answer(new Response(null, { status: 204 }))")  # interrupted, so the page asks again
-        until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
-        go_to_frame(browser, 14)
-        until_pixel(browser, ORANGE, BLACK)
-
-
-def test_a_shot_is_redrawn(browser: Any, tmp_path: Path) -> None:
-    state = "document.getElementById('correction-state').textContent"
-    with Server(tmp_path / "jobs") as server:
-        open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(16)))
-        browser.find_element("id", "redraw").click()
-        until(browser, f"{state} === '1 correction'")
-        go_to_frame(browser, 15)
-        choose_view(browser, "mask")
-        for point, color in ((ORANGE, WHITE), (BACKGROUND, BLACK)):
-            until_pixel(browser, point, color)
-        assert not errors(browser)
+def test_a_click_drops_one_of_two_things_that_share_an_id(browser: Any, tmp_path: Path) -> None:
+    images = two_squares(3)
+    for image in images:
+        image[46:52, 50:140] = 230  # joins the squares
+    with Server(tmp_path / "jobs", session=stand_ins.Splitter) as server:
+        open_video(browser, server.address, encode_images(tmp_path / "joined.mp4", images))
+        choose(browser, "view", "mask")
+        until(browser, f"{KEPT} === 'true'")
+        click_picture(browser, *BLUE)
+        for button, kept, state in (
+            (None, "true,false", "1 correction"),
+            ("undo", "true", ""),
+            ("redo", "true,false", "1 correction"),
+        ):
+            if button:
+                browser.find_element("id", button).click()
+            until(browser, f"{KEPT} === '{kept}'")
+            until_state(browser, state)
+            until_pixel(browser, BLUE, BLACK if state else WHITE)
+            until_pixel(browser, ORANGE, WHITE)

@@ -8,20 +8,30 @@ from typing import Any
 
 import pytest
 import stand_ins
-from browsing import choose_view, go_to_frame, is_shown, open_video, until, until_pixel, webdriver
-from serving import JobQueue, encode_images, serve_queue, two_squares
+from browsing import (
+    choose,
+    choose_video,
+    go_to_frame,
+    is_shown,
+    set_scheme,
+    until,
+    until_pixel,
+    until_segmented,
+    until_state,
+    webdriver,
+)
+from restarting import Server
+from serving import encode_images, two_squares
 
-from isomer.options import VideoOptions
-from isomer.serve.options import Limits
+AXE = next(
+    filter(Path.exists, (folder / "node_modules/axe-core/axe.min.js" for folder in Path(__file__).parents)), None
+)
 
-AXE = Path(__file__).resolve().parents[2] / "node_modules" / "axe-core" / "axe.min.js"
 
-
-@pytest.fixture
-def address(tmp_path: Path) -> Iterator[str]:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
-    with serve_queue(queue) as address:
-        yield address
+@pytest.fixture(scope="module")
+def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    with Server(tmp_path_factory.mktemp("server") / "jobs") as server:
+        yield server.address
 
 
 def press(browser: Any, *keys: str) -> None:
@@ -52,8 +62,10 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     )
     assert browser.execute_script(f"return [...{live_regions}].map(({{ id }}) => id)") == ["correction-state"]
 
-    choose_view(browser, "mask")
+    choose(browser, "view", "mask")
+    until(browser, "document.getElementById('job-progress').hidden")
     go_to_frame(browser, 4)
+    until_state(browser)
     browser.execute_script("document.getElementById('scrub').focus()")
     while focus(browser) != "picture":
         webdriver.ActionChains(browser).key_down(keys.SHIFT).send_keys(keys.TAB).key_up(keys.SHIFT).perform()
@@ -61,7 +73,7 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     until_pixel(browser, square, [255, 255, 255])
     press(browser, keys.ENTER, *[keys.ARROW_LEFT] * 13, keys.ARROW_UP, keys.ENTER)
     until_pixel(browser, square, [0, 0, 0])
-    until(browser, "document.getElementById('correction-state').textContent === '1 correction'")
+    until_state(browser)
     assert browser.find_element("id", "position").text == "5 / 10"
     assert focus(browser) == "picture"
     press(browser, keys.ESCAPE)
@@ -69,38 +81,42 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     until_pixel(browser, square, [255, 255, 255])
 
 
-@pytest.mark.skipif(not AXE.exists(), reason="npm install axe-core was not run in the checkout")
-def test_axe_finds_nothing_wrong(browser: Any, address: str, tmp_path: Path) -> None:
+@pytest.mark.skipif(not AXE, reason="npm install axe-core was not run in or above the checkout")
+@pytest.mark.parametrize(("browser", "scheme"), [("laptop", "light"), ("phone", "dark")], indirect=["browser"])
+def test_axe_finds_nothing_wrong(browser: Any, scheme: str, tmp_path: Path) -> None:
     def check(view: str) -> None:
-        for scheme in ("light", "dark"):
-            media = {"features": [{"name": "prefers-color-scheme", "value": scheme}]}
-            browser.execute_cdp_cmd("Emulation.setEmulatedMedia", media)
-            browser.execute_script(AXE.read_text(encoding="utf-8"))
-            violations = browser.execute_async_script(
-                """
-                const done = arguments[arguments.length - 1];
-                axe.run().then(({ violations }) =>
-                  done(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])));
-                """
-            )
-            assert violations == [], (view, scheme)
+        script = """return axe.run({ resultTypes: ["violations"] }).then(({ violations }) =>
+            violations.map(({ id, nodes }) => [id, nodes.map(({ html, failureSummary }) => [html, failureSummary])]))"""
+        assert browser.execute_script(script) == [], view
 
-    browser.get(address)
-    until(browser, "document.querySelector('[name=quality]')")
-    check("start")
-    text = tmp_path / "notes.mp4"
-    text.write_text("not a video")
-    browser.find_element("id", "file").send_keys(str(text))
-    until(browser, is_shown("setup"))
-    check("setup")
-    browser.find_element("id", "begin").click()
-    until(browser, is_shown("failure"))
-    check("failure")
-    open_video(browser, address, encode_images(tmp_path / "two.mp4", two_squares(10)))
-    until(browser, "document.querySelectorAll('#objects-found button').length === 2")
-    browser.find_element("css selector", "#adjustments summary").click()
-    for view in ("overlay", "composite"):
-        choose_view(browser, view)
-        check(view)
-    browser.find_element("id", "more-formats").click()
-    check("formats")
+    def click(selector: str) -> None:
+        browser.execute_script("document.querySelector(arguments[0]).click()", selector)
+
+    set_scheme(browser, scheme)
+    (tmp_path / "notes.mp4").write_text("not a video")
+    with Server(tmp_path / "jobs", stand_ins.held) as server:
+        browser.get(server.address)
+        browser.execute_script(AXE.read_text(encoding="utf-8"))
+        choose_video(browser, tmp_path / "notes.mp4")
+        until(browser, is_shown("failure"))
+        check("failure")
+        browser.find_element("id", "file").send_keys(str(encode_images(tmp_path / "two.mp4", two_squares(10))))
+        until(browser, is_shown("setup"))
+        check("setup")
+        click("#begin")
+        until_segmented(browser, 5)
+        go_to_frame(browser, 2)
+        check("running")
+        stand_ins.release(tmp_path / "jobs")
+        until_state(browser)
+        for selector in "#objects-found button", "#adjustments summary", "[value=color]", "[value=brush]":
+            click(selector)
+        until_state(browser)
+        check("result")
+        for dialog, button in ("formats", "#more-formats"), ("terms", "#player [data-terms]"):
+            click(button)
+            check(dialog)
+            click(f"#{dialog} button")
+        click("#new")
+        until(browser, "document.querySelector('#saved-videos small')?.textContent")
+        check("start")

@@ -10,12 +10,13 @@ from pathlib import Path
 from typing import Any
 
 import av
+import cv2
 import numpy as np
 import pytest
 import stand_ins
 from browsing import (
+    choose,
     choose_video,
-    choose_view,
     click_picture,
     download,
     drag,
@@ -23,12 +24,28 @@ from browsing import (
     go_to_frame,
     is_shown,
     open_video,
+    read_job,
+    read_pixel,
     read_pixels,
     set_control,
+    set_scheme,
     until,
+    until_pixel,
+    until_state,
     webdriver,
 )
-from serving import JobQueue, encode, encode_images, encode_with_tone, serve_queue, two_squares
+from restarting import Server
+from serving import (
+    JobQueue,
+    encode,
+    encode_images,
+    encode_with_tone,
+    gray,
+    moving_square,
+    serve_queue,
+    two_squares,
+    unzip,
+)
 
 from isomer.media.images.files import encode_image
 from isomer.options import QUALITY_PRESETS, VideoOptions
@@ -39,10 +56,8 @@ KEYS = webdriver.Keys
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A server that segments the bright pixels."""
-    queue = JobQueue(tmp_path_factory.mktemp("controls") / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
-    with serve_queue(queue) as address:
-        yield address
+    with Server(tmp_path_factory.mktemp("server") / "jobs") as server:
+        yield server.address
 
 
 def count_white(browser: Any) -> int:
@@ -55,7 +70,7 @@ def count_white(browser: Any) -> int:
 def test_adjustments_show_at_once_and_are_downloaded(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
     open_video(browser, address, clip)
     go_to_frame(browser, 5)
-    choose_view(browser, "mask")
+    choose(browser, "view", "mask")
     width = count_white(browser)
     widths = []
     for name in ("grow", "shrink"):
@@ -67,15 +82,25 @@ def test_adjustments_show_at_once_and_are_downloaded(browser: Any, address: str,
     set_control(browser, "min_area", 5000)
     assert count_white(browser) == 0
 
-    for edges in ("map", "matte"):
-        set_control(browser, "edges", edges)
-        until(browser, "document.getElementById('correction-state').textContent === ''")
-        path = download(browser, tmp_path / "downloads", "cutouts")
-        assert path.name.startswith("square_cutouts")
-        was_requested = (
-            f"performance.getEntriesByType('resource').some(({{ name }}) => /cutouts.*edges={edges}/.test(name))"
-        )
-        assert browser.execute_script(f"return {was_requested}")
+    set_control(browser, "min_area", 0)
+    set_control(browser, "grow", 3)
+    _, mask = sorted(unzip(download(browser, tmp_path / "downloads", "masks").read_bytes()).items())[5]
+    assert np.count_nonzero(gray(mask)[32]) == width + 6
+
+
+def test_soft_edges_of_a_paused_frame_are_those_of_the_download(browser: Any, address: str, tmp_path: Path) -> None:
+    images = [cv2.blur(image, (9, 1)) for image in moving_square(3)]  # motion blur, which a matte lets through
+    open_video(browser, address, encode_images(tmp_path / "blurred.mp4", images))
+    choose(browser, "background", "#000000")
+    row = [((x + 0.5) / 96, 32.5 / 64) for x in range(96)]
+    clean = read_pixels(browser, row)
+    choose(browser, "edges", "matte")
+    _, data = min(unzip(download(browser, tmp_path / "downloads", "cutouts").read_bytes()).items())
+    rgba = gray(data)[32].astype(float)
+    expected = rgba[:, 2::-1] * rgba[:, 3:] / 255
+    assert np.abs(clean - expected).max() > 10
+    while np.abs(read_pixels(browser, row) - expected).max() > 2:
+        time.sleep(0.1)
 
 
 @pytest.mark.parametrize("aspect", ["1/1", "3/2"])
@@ -110,74 +135,85 @@ def test_an_image_or_a_video_can_be_the_background(browser: Any, address: str, c
     colors = {"red.png": [250, 10, 20], "blue.mp4": [20, 40, 230]}
     images = {name: np.full((64, 64, 3), color, np.uint8) for name, color in colors.items()}
     (tmp_path / "red.png").write_bytes(encode_image(images["red.png"]))
-    encode_images(tmp_path / "blue.mp4", [images["blue.mp4"]] * 50)
+    encode_images(tmp_path / "blue.mp4", [images["blue.mp4"]] * 12)
     open_video(browser, address, clip)
     go_to_frame(browser, 5)
-    choose_view(browser, "composite")
-    set_control(browser, "background-kind", "file")
+    choose(browser, "background", "file")
     for name, color in colors.items():
         browser.find_element("id", "background-upload").send_keys(str(tmp_path / name))
-        until_near(browser, (0.02, 0.02), color)
+        until_pixel(browser, (0.02, 0.02), color, tolerance=12)
         with av.open(str(download(browser, tmp_path / "downloads", "composite"))) as container:
             corner = next(container.decode(video=0)).to_ndarray(format="rgb24")[1, 1]
         assert np.abs(corner.astype(int) - color).max() < 12
     browser.refresh()  # it belongs to the video, as other settings do
-    until(browser, is_shown("player"))
-    until_near(browser, (0.02, 0.02), colors["blue.mp4"])
+    until_pixel(browser, (0.02, 0.02), colors["blue.mp4"], tolerance=12)
 
 
-def until_near(browser: Any, point: tuple[float, float], color: list[int]) -> None:
-    """Wait until the picture has about this color at a point."""
-    while np.abs(np.subtract(read_pixels(browser, [point])[0], color)).max() > 12:
-        time.sleep(0.05)
+def test_each_tool_corrects_the_frame(browser: Any, address: str, tmp_path: Path) -> None:
+    open_video(browser, address, encode_images(tmp_path / "two.mp4", two_squares(3)))
+    go_to_frame(browser, 1)
+    choose(browser, "view", "mask")
+    strokes = [  # tool, from, to, a point that it changes, and the new value there
+        ("box", (0.6, 0.9), (0.4, 0.7), (0.5, 0.8), 255),
+        ("part", (0.5, 0.8), None, (0.5, 0.8), 0),
+        ("select", (0.85, 0.85), None, (0.85, 0.85), 255),
+        ("brush", (0.2, 0.6), (0.2, 0.9), (0.2, 0.8), 255),
+        ("eraser", (0.05, 0.45), (0.4, 0.45), (0.2, 0.45), 0),
+    ]
+    for count, (tool, start, end, point, value) in enumerate(strokes, start=1):
+        choose(browser, "tool", tool)
+        assert read_pixel(browser, *point) == [255 - value] * 3
+        click_picture(browser, *start, to=end)
+        until_state(browser, f"{count} correction{'s' * (count > 1)}")
+        until_pixel(browser, point, [value] * 3)
+    browser.execute_script("document.getElementById('redraw').click()")
+    until_state(browser, "6 corrections")
+    corrections = read_job(browser)["corrections"]
+    assert ({correction["frame"] for correction in corrections}, corrections[-1]["redraw"]) == ({1}, True)
+    assert corrections[0]["box"] == pytest.approx([0.4, 0.7, 0.2, 0.2], abs=0.01)
+    assert len(browser.find_elements("css selector", "#markers i:not(.tip)")) == 3
+    go_to_frame(browser, 2)
+    assert not browser.find_elements("css selector", "#markers i:not(.tip)")
 
 
-def test_box_add_and_remove_tools_create_corrections(browser: Any, address: str, tmp_path: Path) -> None:
-    open_video(browser, address, encode_images(tmp_path / "two.mp4", two_squares(10)))
-    corrections = "fetch(`v1/jobs/${location.hash.slice(1)}`).then((response) => response.json())"
-    go_to_frame(browser, 5)
-    for count, (tool, end) in enumerate((("box", (0.2, 0.3)), ("add", None), ("remove", None)), start=1):
-        browser.execute_script("document.querySelector(`[name=tool][value=${arguments[0]}]`).click()", tool)
-        click_picture(browser, 0.6, 0.8, to=end)
-        until(browser, f"document.getElementById('correction-state').textContent.startsWith('{count} ')")
-        correction = browser.execute_script(f"return {corrections}")["corrections"][-1]
-        assert correction["frame"] == 5
-        expected = [0.2, 0.3, 0.4, 0.5] if tool == "box" else [0.6, 0.8]
-        assert flatten(correction[tool]) == pytest.approx(expected, abs=0.02)
-    assert len(browser.find_elements("css selector", "#markers i")) == 3
-    go_to_frame(browser, 6)
-    assert not browser.find_elements("css selector", "#markers i")
-
-
-def flatten(values: list[Any]) -> list[float]:
-    """Return numbers of a list, or of a list of one list."""
-    return values[0] if isinstance(values[0], list) else values
+def test_the_timeline_leads_to_doubtful_frames(browser: Any, address: str, tmp_path: Path) -> None:
+    images = two_squares(12)
+    images[7][50:80, :100] = images[3][64:80, :100] = 60  # much of a square is missing, and a little
+    open_video(browser, address, encode_images(tmp_path / "two.mp4", images))
+    until(browser, "[...document.querySelectorAll('#strip canvas')].every(({ width }) => width)")
+    assert len(browser.find_elements("css selector", "#marks .doubt")) == 2
+    for position in "8 / 12", "4 / 12", "8 / 12":
+        browser.find_element("id", "next-doubt").click()
+        until(browser, f"document.getElementById('position').textContent === '{position}'")
+    drag(browser, "timeline", (0.1, 0.6), (10.5 / 12, 0.6))
+    until(browser, "document.getElementById('position').textContent === '11 / 12'")
 
 
 def test_a_zoomed_frame_is_corrected_at_the_clicked_point(browser: Any, address: str, clip: Path) -> None:
     open_video(browser, address, clip)
     go_to_frame(browser, 5)
+    choose(browser, "tool", "part")
     width = find_rectangle(browser, "picture")["width"]
     browser.find_element("id", "zoom-in").click()
     assert find_rectangle(browser, "picture")["width"] == pytest.approx(1.5 * width, rel=0.01)
     click_picture(browser, 0.45, 0.55)
-    until(browser, "document.getElementById('correction-state').textContent.startsWith('1 ')")
+    until_state(browser, "1 correction")
     marker = browser.execute_script("return document.querySelector('#markers i').style.left")
     assert float(marker.strip("%")) == pytest.approx(45, abs=1)
 
 
-@pytest.mark.parametrize("focus", ["threshold", "play", "views"])
-def test_shortcuts_work_whichever_control_has_the_focus(browser: Any, address: str, clip: Path, focus: str) -> None:
+def test_shortcuts_work_whatever_was_clicked_last(browser: Any, address: str, clip: Path) -> None:
     open_video(browser, address, clip)
     browser.execute_script("document.getElementById('adjustments').open = true")
-    browser.find_element("id", focus).click()
-    go_to_frame(browser, 5)
-    value = "return document.getElementById(arguments[0]).value"
-    before = browser.execute_script(value, focus)
-    for key, position in ((KEYS.ARROW_LEFT, "5 / 10"), (KEYS.ARROW_RIGHT, "6 / 10"), (KEYS.HOME, "1 / 10")):
-        webdriver.ActionChains(browser).send_keys(key).perform()
-        until(browser, f"document.getElementById('position').textContent === '{position}'")
-    assert browser.execute_script(value, focus) == before
+    values = "return [...document.querySelectorAll('#threshold, [name=view]:checked')].map(({ value }) => value)"
+    for name in "threshold", "views", "picture", "play":
+        browser.find_element("id", name).click()
+        go_to_frame(browser, 5)
+        before = browser.execute_script(values)
+        for key, position in ((KEYS.ARROW_LEFT, "5 / 10"), (KEYS.ARROW_RIGHT, "6 / 10"), (KEYS.HOME, "1 / 10")):
+            webdriver.ActionChains(browser).send_keys(key).perform()
+            until(browser, f"document.getElementById('position').textContent === '{position}'")
+        assert browser.execute_script(values) == before
     webdriver.ActionChains(browser).send_keys(" ").perform()
     until(browser, "document.getElementById('play').ariaLabel === 'Pause'")
 
@@ -186,31 +222,30 @@ def test_shortcuts_work_whichever_control_has_the_focus(browser: Any, address: s
 def test_a_portrait_clip_fills_the_window_and_leaves_room_for_the_controls(
     browser: Any, address: str, tmp_path: Path
 ) -> None:
-    open_video(browser, address, encode(tmp_path / "tall.mp4", size=(96, 160)))
-    picture, controls = (browser.find_element("id", name).rect for name in ("picture", "transport"))
-    height = browser.execute_script("return innerHeight")
-    assert picture["height"] > 0.45 * height
+    open_video(browser, address, encode(tmp_path / "tall.mp4", count=2, size=(96, 160)))
+    picture, undo, download = (find_rectangle(browser, name) for name in ("picture", "undo", "download"))
+    assert picture["height"] > 0.39 * browser.execute_script("return innerHeight")
     assert picture["width"] / picture["height"] == pytest.approx(0.6, abs=0.01)
-    assert picture["y"] + picture["height"] <= controls["y"] + 1
-    assert controls["y"] + controls["height"] <= height
+    assert picture["bottom"] <= find_rectangle(browser, "transport")["top"] + 1
+    assert undo["bottom"] <= download["top"] < download["bottom"] <= browser.execute_script("return innerHeight") + 1
 
 
 def test_a_video_with_audio_can_be_unmuted(browser: Any, address: str, clip: Path, tmp_path: Path) -> None:
     open_video(browser, address, encode_with_tone(tmp_path / "tone.mp4"))
+    browser.find_element("id", "play").click()
     until(browser, is_shown("sound"))
     muted_script = "return document.querySelector('#stage video').muted"
     assert browser.execute_script(muted_script)
     browser.find_element("id", "sound").click()
     assert not browser.execute_script(muted_script)
     open_video(browser, address, clip)  # has no audio
-    until(browser, "document.getElementById('position').textContent.startsWith('9 ')")
+    go_to_frame(browser, 8)
     assert browser.execute_script("return document.getElementById('sound').hidden")
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_light_and_dark_follow_the_system(browser: Any, address: str, scheme: str) -> None:
-    media = {"features": [{"name": "prefers-color-scheme", "value": scheme}]}
-    browser.execute_cdp_cmd("Emulation.setEmulatedMedia", media)
+    set_scheme(browser, scheme)
     browser.get(address)
     color = browser.execute_script("return getComputedStyle(document.body).backgroundColor")
     levels = [int(level) for level in re.findall(r"\d+", color)[:3]]
@@ -228,6 +263,21 @@ def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: 
         choose_video(browser, clip)
         until(browser, is_shown("failure"))
         assert browser.find_element("id", "reason").text.startswith("quality best")
+
+
+def test_commercial_use_is_chosen_before_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
+    with Server(tmp_path / "jobs", stand_ins.segment_with_names) as server:
+        browser.get(server.address)
+        until(browser, "document.querySelector('[name=quality]')")
+        browser.find_element("css selector", "#start [data-terms]").click()
+        assert "Apache-2.0 yes" in " ".join(browser.find_element("id", "weights").text.split())
+        browser.execute_script(
+            "document.getElementById('terms').close(); document.getElementById('commercial').click()"
+        )
+        choose_video(browser, clip)
+        assert until(browser, "document.querySelector('#objects-found button')?.textContent") == "Kite 1"
+        assert read_job(browser)["warning"] == "names=False commercial=True"
+        assert browser.find_element("id", "use").text == "Made with weights that allow commercial use."
 
 
 def test_controls_start_with_the_options_of_the_server(browser: Any, clip: Path, tmp_path: Path) -> None:

@@ -8,16 +8,21 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
-from browsing import choose_view, click_picture, go_to_frame, open_video, until
+from browsing import (
+    choose,
+    click_picture,
+    go_to_frame,
+    open_video,
+    read_job,
+    until,
+    until_state,
+)
 from numpy.typing import NDArray
-from serving import JobQueue, encode_images, serve_queue
+from restarting import Server
+from serving import encode_images
 
-from isomer.options import VideoOptions
-from isomer.serve.options import Limits
-
-FRAMES = 100
-BITS = 7
+FRAMES = 48
+BITS = 6
 BRIGHT, DARK = (230, 200, 80), (20, 30, 120)
 
 READ_FRAME = f"""
@@ -53,19 +58,16 @@ def draw_number(number: int) -> NDArray[np.uint8]:
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A server that segments the bright pixels."""
-    queue = JobQueue(tmp_path_factory.mktemp("frames") / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
-    with serve_queue(queue) as address:
-        yield address
+    with Server(tmp_path_factory.mktemp("server") / "jobs") as server:
+        yield server.address
 
 
 def test_image_mask_position_and_corrections_belong_to_one_frame(browser: Any, address: str, tmp_path: Path) -> None:
     clip = encode_images(tmp_path / "numbers.mp4", [draw_number(number) for number in range(FRAMES)])
     open_video(browser, address, clip)
-    choose_view(browser, "cutout")
+    browser.find_element("id", "play").click()
 
     # While it plays, on a computer that is busy: scripts block the page for up to 80 ms.
-    browser.set_script_timeout(60)
     readings = browser.execute_async_script(
         f"""
         {READ_FRAME}
@@ -74,33 +76,26 @@ def test_image_mask_position_and_corrections_belong_to_one_frame(browser: Any, a
         function next(turn) {{
           seen.push([readFrame(), readPosition()]);
           for (const end = performance.now() + 20 * (turn % 5); performance.now() < end; );
-          if (turn < 150) requestAnimationFrame(() => next(turn + 1));
+          if (new Set(seen.map(([number]) => number)).size <= 12) requestAnimationFrame(() => next(turn + 1));
           else done(seen);
         }}
         next(0);
         """
     )
-    assert len({number for number, _ in readings}) > 20
     assert [pair for pair in readings if pair[0] != pair[1]] == []
 
-    choose_view(browser, "original")
-    for _ in range(3):  # a correction lands on the frame that was seen when the picture was clicked
+    browser.find_element("id", "compare").click()
+    choose(browser, "tool", "part")
+    for state in "1 correction", "2 corrections":  # each lands on the frame that was seen when the picture was clicked
         if browser.execute_script("return document.getElementById('play').ariaLabel === 'Play'"):
             browser.find_element("id", "play").click()
-        until(browser, "document.getElementById('play').ariaLabel === 'Pause'")
-        browser.execute_async_script("setTimeout(arguments[0], 300)")
-        count = len(corrections(browser))
+        position = "document.getElementById('position').textContent"
+        until(browser, f"{position} !== '{until(browser, position)}'")
         click_picture(browser, 0.5, 0.1)
-        until(browser, f"document.getElementById('correction-state').textContent.startsWith('{count + 1} ')")
-        number, position = browser.execute_script(f"{READ_FRAME} return [readFrame(true), readPosition()]")
-        assert number == position == corrections(browser)[-1]["frame"]
+        until_state(browser, state)
+        frame = read_job(browser)["corrections"][-1]["frame"]
+        assert browser.execute_script(f"{READ_FRAME} return [readFrame(true), readPosition()]") == [frame, frame]
 
     for frame in (0, 41, FRAMES - 1):
         go_to_frame(browser, frame)
         assert browser.execute_script(f"{READ_FRAME} return readFrame(true)") == frame
-
-
-def corrections(browser: Any) -> list[dict[str, Any]]:
-    return browser.execute_script(
-        "return fetch(`v1/jobs/${location.hash.slice(1)}`).then((response) => response.json())"
-    )["corrections"]

@@ -10,14 +10,16 @@ from typing import Any
 import pytest
 import stand_ins
 from browsing import (
+    choose,
     choose_video,
-    choose_view,
     click_picture,
     is_shown,
     open_video,
     read_pixel,
     until,
     until_pixel,
+    until_segmented,
+    until_state,
 )
 from restarting import Server
 from serving import encode, encode_images, two_squares
@@ -35,35 +37,29 @@ def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path:
     with Server(tmp_path / "jobs", stand_ins.held) as server:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(10)))
-        until(browser, "document.getElementById('step').textContent === 'Finding the object'")
+        until_segmented(browser, 5)
         server.stop()
         until(browser, "document.getElementById('connection').textContent.includes('does not answer')")
-        assert browser.execute_script(f"return {is_shown('work')}")
         stand_ins.release(tmp_path / "jobs")
         server.start()
-        until(browser, is_shown("player"))
+        until_state(browser)
         assert browser.find_element("id", "connection").text == ""
 
 
-def test_changes_that_cannot_be_sent_are_reverted(browser: Any, server: Server, tmp_path: Path) -> None:
-    open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(10)))
-    until(browser, "document.querySelectorAll('#objects-found button').length === 2")
-    choose_view(browser, "mask")
-    blue = (152 / 192, 50 / 128)
-    pressed = "document.querySelector('#objects-found button:nth-child(2)').ariaPressed"
+def test_without_the_server_a_click_is_refused_and_a_choice_waits(browser: Any, server: Server, tmp_path: Path) -> None:
+    open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(3)))
+    choose(browser, "view", "mask")
+    orange, blue = (36 / 192, 60 / 128), (152 / 192, 40 / 128)
     server.stop()
-    browser.find_element("css selector", "#objects-found button:nth-child(2)").click()
-    until(browser, "document.getElementById('notice').textContent.includes('taken back')")
-    assert browser.execute_script(f"return {pressed}") == "true"
-    click_picture(browser, *blue)
+    click_picture(browser, *orange)
     until(browser, "document.getElementById('notice').textContent.includes('not made')")
     assert not browser.find_elements("css selector", "#markers i")
-
-    server.start()
-    assert read_pixel(browser, *blue) == WHITE
     browser.find_element("css selector", "#objects-found button:nth-child(2)").click()
+    until(browser, "document.getElementById('connection').textContent.includes('does not answer')")
+    server.start()
     until_pixel(browser, blue, BLACK)
-    assert browser.execute_script(f"return {pressed}") == "false"
+    until_state(browser)
+    assert read_pixel(browser, *orange) == WHITE
 
 
 def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: Path, monkeypatch: Any) -> None:
@@ -106,12 +102,13 @@ def test_a_refused_upload_shows_the_reason(browser: Any, server: Server, tmp_pat
     until(browser, is_shown("start"))
 
 
-def test_a_job_can_be_cancelled(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.endless) as server:
+@pytest.mark.parametrize(("segment", "button"), [(stand_ins.endless, "cancel"), (stand_ins.held, "stop-job")])
+def test_a_job_can_be_cancelled(browser: Any, tmp_path: Path, segment: Any, button: str) -> None:
+    with Server(tmp_path / "jobs", segment) as server:
         browser.get(server.address)
         choose_video(browser, encode(tmp_path / "clip.mp4"))
-        until(browser, "location.hash")
-        browser.find_element("id", "cancel").click()
+        until(browser, f"location.hash && {is_shown(button)}")
+        browser.find_element("id", button).click()
         until(browser, is_shown("start"))
         while list((tmp_path / "jobs").glob("*/")):
             time.sleep(0.1)

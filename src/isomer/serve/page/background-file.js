@@ -70,7 +70,15 @@ export class BackgroundFile {
     this.signal.throwIfAborted();
     this.close();
     this.image = image;
-    if (image instanceof HTMLVideoElement) image.onseeked = this.onDraw;
+    const redraw = () => {
+      if (image !== this.image) return;
+      image.requestVideoFrameCallback(redraw); // the picture may come after the end of a seek
+      if (image.paused) this.onDraw();
+    };
+    if (image instanceof HTMLVideoElement) {
+      image.onseeked = this.onDraw;
+      image.requestVideoFrameCallback(redraw);
+    }
     this.onDraw();
   }
 
@@ -84,7 +92,7 @@ export class BackgroundFile {
       if (!signal.aborted) showNotice(error.message);
       return false;
     } finally {
-      if (!signal.aborted) $("background-name").textContent = $("background-id").value ? "Choose another" : "Choose a file";
+      if (!signal.aborted) $("background-name").textContent = $("background-id").value ? "Choose another file" : "Choose a picture or video";
     }
   }
 }
@@ -96,7 +104,8 @@ async function decode(content) {
   } catch {} // not a picture
   const video = Object.assign(document.createElement("video"), { muted: true, loop: true, playsInline: true });
   await new Promise((resolve, reject) => {
-    video.onloadeddata = resolve;
+    video.onloadeddata = () => (video.currentTime = TOLERANCE / 2); // one that has neither played nor sought draws nothing
+    video.onseeked = resolve;
     video.onerror = () => reject(new Error("This browser cannot show the background; downloads have it."));
     video.src = URL.createObjectURL(content);
   });

@@ -1,40 +1,73 @@
-// Corrections on the picture: clicks, boxes and the keyboard. Positions are fractions of the frame's width and height.
+// Corrections on the picture: clicks, strokes, boxes and the keyboard. Positions are fractions of the frame's sides.
 
 const MIN_BOX = 0.01; // fraction of the frame's sides; a smaller box is a slip
 const CLICK_PIXELS = 5; // that a pointer may move during a click
+const MAX_POINTS = 1024; // of a stroke, as the server demands
 const KEY_STEP = 0.02;
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const SVG = "http://www.w3.org/2000/svg";
 
 export class CorrectionInput {
   /**
-   * `picture` is the element that receives clicks, `markers` one over it. `tool()` returns auto, add, remove or box;
-   * `isObject(x, y)` whether the mask covers a point, which decides for auto. `onCorrection` receives a correction,
-   * `{ add }`, `{ remove }` or `{ box }`. `zoom` moves the picture when it is dragged.
+   * `picture` is the element that receives clicks, `markers` one over it. `tool()` returns the name of the tool,
+   * `radius()` that of the brush, `isObject(x, y)` whether the mask covers a point. `onBegin()` is called when the
+   * pointer goes down to draw, `onCorrection` with `{ add }`, `{ remove }`, `{ brush }` or `{ box }`, and `onAim()` when
+   * `isAiming` has changed. `zoom` moves the picture when it is dragged.
    */
-  constructor({ picture, markers, tool, isObject, onCorrection, zoom }) {
-    Object.assign(this, { picture, markers, tool, isObject, onCorrection, zoom });
-    this.drag = null; // where a pointer went down
+  constructor({ picture, markers, tool, radius, isObject, onBegin = () => {}, onCorrection, onAim = () => {}, zoom }) {
+    Object.assign(this, { picture, markers, tool, radius, isObject, onBegin, onCorrection, onAim, zoom });
+    Object.assign(this, { corrections: [], pending: [] });
+    this.drag = null; // where a pointer went down, and what it has drawn
+    this.mouse = null; // where it is over the picture
     this.cross = null; // where the keyboard is
     picture.addEventListener("pointerdown", (event) => this.#begin(event));
     picture.addEventListener("pointermove", (event) => this.#move(event));
     picture.addEventListener("pointerup", (event) => this.#end(event));
     picture.addEventListener("pointercancel", () => this.#cancel());
+    picture.addEventListener("pointerleave", () => this.#aim({ mouse: null }));
     picture.addEventListener("keydown", (event) => this.#press(event));
-    picture.addEventListener("blur", () => this.#showCross(null));
+    picture.addEventListener("blur", () => this.#aim({ cross: null }));
   }
 
-  /** Show the corrections of a frame. */
-  show(corrections) {
-    this.corrections = corrections;
+  /** Whether the user is about to point at something, and so needs to see what is left out. */
+  get isAiming() {
+    return Boolean(this.mouse || this.cross) || this.tool() !== "select";
+  }
+
+  get #clicks() {
+    return !this.#paints && this.tool() !== "box";
+  }
+
+  get #paints() {
+    return this.tool() === "brush" || this.tool() === "eraser";
+  }
+
+  /** Show the corrections of a frame, and those that are on their way. */
+  show(corrections, pending = []) {
+    Object.assign(this, { corrections, pending });
     this.#draw();
   }
 
   #draw() {
-    const points = (kind) => this.corrections.flatMap((correction) => (correction[kind] ?? []).map((point) => createMarker(kind, point)));
-    const boxes = this.corrections.filter(({ box }) => box).map(({ box }) => createMarker("box", box));
-    this.markers.replaceChildren(...points("add"), ...points("remove"), ...boxes);
-    if (this.drag?.box) this.markers.append(createMarker("box", this.drag.box));
+    const create = ({ add = [], remove = [], box, brush }) => [
+      ...add.map((point) => createMarker("add", point)),
+      ...remove.map((point) => createMarker("remove", point)),
+      ...(box ? [createMarker("box", box)] : []),
+      ...(brush ? [createStroke(brush, this.picture.offsetWidth / this.picture.offsetHeight)] : []),
+    ];
+    const pending = this.pending.flatMap(create);
+    for (const marker of pending) marker.classList.add("pending");
+    this.markers.replaceChildren(...this.corrections.flatMap(create), ...pending, ...create(this.drag?.drawn ?? {}));
     if (this.cross) this.markers.append(createMarker("cross", this.cross));
+    const tip = this.cross ?? this.mouse;
+    if (tip && this.#paints) this.markers.appendChild(createMarker("tip", tip)).style.height = `${200 * this.radius()}%`;
+  }
+
+  #aim(places) {
+    const wasAiming = this.isAiming;
+    Object.assign(this, places);
+    this.#draw();
+    if (wasAiming !== this.isAiming) this.onAim();
   }
 
   #locate({ clientX, clientY }) {
@@ -45,33 +78,36 @@ export class CorrectionInput {
   #begin(event) {
     if (event.button || !event.isPrimary) return;
     this.picture.setPointerCapture(event.pointerId);
-    this.drag = { start: this.#locate(event), clientX: event.clientX, clientY: event.clientY, isClick: true, box: null };
-    if (this.tool() === "box") event.preventDefault();
+    const start = this.#locate(event);
+    this.drag = { start, clientX: event.clientX, clientY: event.clientY, isClick: true, drawn: this.#paints ? this.#paint(start) : null };
+    if (!this.#clicks) this.onBegin();
+    this.#aim({ cross: null });
   }
 
   #move(event) {
     const { drag } = this;
-    if (!drag || !event.isPrimary) return;
-    const [x, y] = [event.clientX - drag.clientX, event.clientY - drag.clientY];
-    if (drag.isClick && Math.hypot(x, y) < CLICK_PIXELS) return;
-    drag.isClick = false;
-    if (this.tool() === "box") {
-      drag.box = createBox(drag.start, this.#locate(event));
-      this.#draw();
-    } else {
-      this.zoom.moveBy(x, y);
-      Object.assign(drag, { clientX: event.clientX, clientY: event.clientY });
+    const point = this.#locate(event);
+    const [x, y] = drag ? [event.clientX - drag.clientX, event.clientY - drag.clientY] : [0, 0];
+    if (drag && event.isPrimary && (!drag.isClick || Math.hypot(x, y) >= CLICK_PIXELS)) {
+      Object.assign(drag, { isClick: false, clientX: event.clientX, clientY: event.clientY });
+      if (drag.drawn?.brush) drag.drawn.brush.points.push(point);
+      else if (this.tool() === "box") drag.drawn = { box: createBox(drag.start, point) };
+      else this.zoom.moveBy(x, y);
     }
+    this.#aim({ mouse: event.pointerType === "touch" ? null : point });
   }
 
   #end(event) {
     const { drag } = this;
     this.#cancel();
-    if (!drag) return;
-    if (drag.box) {
-      if (Math.min(drag.box[2], drag.box[3]) >= MIN_BOX) this.onCorrection({ box: drag.box });
-    } else if (drag.isClick && this.tool() !== "box") {
-      this.#correct(this.#locate(event));
+    const { box, brush } = drag?.drawn ?? {};
+    if (brush) {
+      const stride = Math.ceil(brush.points.length / MAX_POINTS);
+      this.onCorrection({ brush: { ...brush, points: brush.points.filter((_, number) => number % stride === 0) } });
+    } else if (box) {
+      if (Math.min(box[2], box[3]) >= MIN_BOX) this.onCorrection({ box });
+    } else if (drag?.isClick && this.#clicks) {
+      this.#select(this.#locate(event));
     }
   }
 
@@ -80,34 +116,33 @@ export class CorrectionInput {
     this.#draw();
   }
 
-  #correct([x, y]) {
-    const tool = this.tool();
-    const kind = tool === "add" || tool === "remove" ? tool : this.isObject(x, y) ? "remove" : "add";
-    this.onCorrection({ [kind]: [[x, y]] });
+  #paint(point) {
+    return { brush: { points: [point], radius: this.radius(), erase: this.tool() === "eraser" } };
   }
 
+  #select([x, y]) {
+    this.onCorrection({ [this.isObject(x, y) ? "remove" : "add"]: [[x, y]] });
+  }
+
+  /** Enter shows the cross. Without it, arrow keys step through the frames. */
   #press(event) {
+    const { cross } = this;
     const arrow = ARROWS[event.key];
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (arrow) {
+    if (event.key === "Enter") {
+      if (!cross) this.#aim({ cross: [0.5, 0.5] });
+      else if (this.#paints) this.onCorrection(this.#paint(cross));
+      else this.#select(cross);
+    } else if (cross && arrow) {
       const step = event.shiftKey ? KEY_STEP / 5 : KEY_STEP;
-      const [x, y] = this.cross ?? [0.5, 0.5];
-      this.#showCross([round(x + arrow[0] * step), round(y + arrow[1] * step)]);
-    } else if (event.key === "Enter") {
-      if (this.cross) this.#correct(this.cross);
-      else this.#showCross([0.5, 0.5]);
-    } else if (event.key === "Escape" && this.cross) {
-      this.#showCross(null);
+      this.#aim({ cross: cross.map((value, axis) => round(value + arrow[axis] * step)) });
+    } else if (cross && event.key === "Escape") {
+      this.#aim({ cross: null });
     } else {
       return;
     }
     event.preventDefault();
     event.stopPropagation();
-  }
-
-  #showCross(cross) {
-    this.cross = cross;
-    this.#draw();
   }
 }
 
@@ -125,4 +160,14 @@ function createMarker(kind, [x, y, width, height]) {
   Object.assign(marker.style, { left: `${100 * x}%`, top: `${100 * y}%` });
   if (kind === "box") Object.assign(marker.style, { width: `${100 * width}%`, height: `${100 * height}%` });
   return marker;
+}
+
+function createStroke({ points, radius, erase }, aspect) {
+  const stroke = document.createElementNS(SVG, "svg");
+  stroke.setAttribute("class", erase ? "stroke erase" : "stroke");
+  stroke.setAttribute("viewBox", `0 0 ${aspect} 1`);
+  const line = stroke.appendChild(document.createElementNS(SVG, "polyline"));
+  line.setAttribute("points", [points[0], ...points].map(([x, y]) => `${x * aspect},${y}`).join(" "));
+  line.setAttribute("stroke-width", 2 * radius);
+  return stroke;
 }

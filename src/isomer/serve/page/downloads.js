@@ -1,6 +1,6 @@
-// Downloads: one button for the likeliest format, a menu with the others, and what is written at the moment.
+// Downloads: one button for what is on the screen, a menu with the others, and what is written at the moment.
 
-import { FORMAT_GROUPS, LIKELY_FORMATS, findFormat } from "./formats.js";
+import { FORMAT_GROUPS, findFormat } from "./formats.js";
 import { showNotice } from "./messages.js";
 import { request, sleep } from "./server.js";
 
@@ -27,9 +27,8 @@ export class Downloads {
     $("format-groups").replaceChildren(...FORMAT_GROUPS.map((group) => this.#createGroup(group, known)));
   }
 
-  /** Put the likeliest format of a view on the large button. */
-  suggest(view) {
-    const format = LIKELY_FORMATS[view];
+  /** Put a format on the large button. */
+  suggest(format) {
     const [name, type] = findFormat(format);
     const [label, details] = [document.createElement("b"), document.createElement("small")];
     label.textContent = "Download";

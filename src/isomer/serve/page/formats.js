@@ -4,7 +4,6 @@ export const FORMAT_GROUPS = [
   {
     title: "Videos",
     formats: {
-      overlay: ["Overlay", "MP4", "To show what was found: the object tinted, the rest dimmed"],
       cutout: ["Cutout", "WebM", "For websites and OBS: the object on a transparent background"],
       "cutout-webp": ["Cutout", "animated WebP", "A sticker for chats and websites, with soft edges"],
       "cutout-gif": ["Cutout", "GIF", "A sticker for slides, with hard edges"],
@@ -12,6 +11,7 @@ export const FORMAT_GROUPS = [
       composite: ["New background", "MP4", "Ready to share: the object on the background that you chose"],
       hevc: ["New background", "HEVC, 10 bits", "The same for HDR and grading"],
       mask: ["Mask", "MP4", "A track matte for video editors: white on black"],
+      overlay: ["Overlay", "MP4", "To show what was found: the object tinted, the rest dimmed"],
       gif: ["Overlay", "GIF", "For chats and slides, small"],
       webp: ["Overlay", "WebP", "For websites, smaller than a GIF"],
     },
@@ -42,16 +42,6 @@ export const FORMAT_GROUPS = [
     },
   },
 ];
-
-/** The most likely download of each view. */
-export const LIKELY_FORMATS = {
-  overlay: "overlay",
-  cutout: "cutout",
-  composite: "composite",
-  mask: "mask",
-  probability: "probabilities",
-  original: "overlay",
-};
 
 export function findFormat(name) {
   return FORMAT_GROUPS.map(({ formats }) => formats[name]).find(Boolean);

@@ -1,4 +1,4 @@
-// The view of a job that is uploaded or segmented.
+// The view of a job that is uploaded or waits for its first frame.
 
 import { formatDuration } from "./format-time.js";
 import { RefusedError, read, sleep } from "./server.js";
@@ -24,22 +24,40 @@ export function showProgress(fraction, step, detail = "") {
   $("step-detail").textContent = detail;
 }
 
-/** Poll a job until it is done and return it. */
-export async function followJob(id, signal) {
+/** Play the user's file while there is no frame of the result; null for none. */
+export function showUpload(file) {
+  const video = $("work-video");
+  URL.revokeObjectURL(video.src);
+  video.hidden = true;
+  video.onloadeddata = () => (video.hidden = false);
+  if (file) video.src = URL.createObjectURL(file);
+  else video.removeAttribute("src");
+  video.load();
+}
+
+/** Poll a job until it is done, or until `onJob(job)` returns true, and return it. */
+export async function followJob(id, signal, onJob) {
   for (;;) {
     const job = await read(`v1/jobs/${id}`, "json", signal);
-    if (job.state === "done") return job;
     if (job.error) throw new RefusedError(422, job.error);
-    if (job.name) $("work-name").textContent = job.name;
-    describeJob(job);
+    if (job.state === "done" || onJob(job)) return job;
     await sleep(POLL_MS, signal);
   }
 }
 
-function describeJob({ state, position, progress, frames_done: done, frames_total: total, frames_per_second: rate }) {
-  if (state === "queued") return showProgress(null, "Waiting", `number ${position} in the queue`);
-  if (!done) return progress ? showProgress(progress, "Reading the video") : showProgress(null, "Starting");
-  const remaining = rate && total && done >= MIN_FRAMES ? `, ${formatDuration((total - done) / rate)} left` : "";
-  const count = total ? `frame ${done} of ${total}` : `frame ${done}`;
-  showProgress(total ? progress : null, "Finding the object", count + remaining);
+/** Show the progress of a job until it has a frame, and return it. */
+export function awaitFirstFrame(id, signal) {
+  return followJob(id, signal, ({ name, state, position, progress, frames_done: done }) => {
+    if (name) $("work-name").textContent = name;
+    if (state === "queued") showProgress(null, "Waiting", `number ${position} in the queue`);
+    else showProgress(progress || null, progress ? "Looking for the object" : "Starting");
+    return state === "running" && done > 0;
+  });
+}
+
+/** Say how far a job with frames is. */
+export function describeProgress({ frames_done: done, frames_total: total, frames_per_second: rate }) {
+  if (!total) return `Frame ${done}`;
+  if (done >= total) return "Finishing…";
+  return `Frame ${done} of ${total}${rate && done >= MIN_FRAMES ? `, ${formatDuration((total - done) / rate)} left` : ""}`;
 }

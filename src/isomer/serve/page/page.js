@@ -1,12 +1,13 @@
 // Starts the page, and leads from a file to its result. The address names the job that is shown: "#" and its ID.
 
-import { followJob, showProgress, showWork } from "./job-progress.js";
+import { awaitFirstFrame, showProgress, showUpload, showWork } from "./job-progress.js";
 import { showNotice } from "./messages.js";
 import { closePlayer, connectPlayer, openPlayer } from "./player.js";
 import { forgetVideo, saveVideo } from "./saved-videos.js";
 import { read, request } from "./server.js";
-import { offerQualities, showSetup } from "./setup.js";
+import { offerChoices, showSetup } from "./setup.js";
 import { connectStart, showStart } from "./start.js";
+import { offerTerms } from "./terms.js";
 import { uploadVideo } from "./upload.js";
 import { showView } from "./views.js";
 
@@ -26,8 +27,12 @@ function leave() {
 function showAddress() {
   const signal = leave();
   const id = location.hash.slice(1);
-  if (id) attempt(signal, () => openJob(id, signal));
-  else showStart();
+  if (id) {
+    attempt(signal, () => openJob(id, signal), showAddress);
+  } else {
+    showUpload(null);
+    showStart();
+  }
 }
 
 function goTo(address) {
@@ -38,25 +43,27 @@ function goTo(address) {
 const goHome = () => goTo(location.pathname);
 
 /** Do something that may fail; then say why, and offer to try it again. */
-async function attempt(signal, action) {
+async function attempt(signal, action, retry = () => attempt(signal, action)) {
   try {
     await action();
   } catch (error) {
     if (signal.aborted) return;
     console.error(error);
     $("reason").textContent = error.message;
-    $("retry").onclick = () => attempt(signal, action);
+    $("retry").onclick = retry;
     showView("failure");
   }
 }
 
 async function openJob(id, signal) {
   showWork("", () => cancelJob(id));
-  const job = await followJob(id, signal);
-  showProgress(1, "Loading the result");
+  const job = await awaitFirstFrame(id, signal);
   await description;
-  saveVideo(id, { name: job.name, quality: job.quality, framesPerSecond: job.frames_per_second });
-  await openPlayer(job, signal);
+  signal.throwIfAborted();
+  showUpload(null);
+  saveVideo(id, { name: job.name, quality: job.quality });
+  await openPlayer(job, signal, () => cancelJob(id));
+  if (!job.commercial && !job.names) saveVideo(id, { framesPerSecond: job.frames_per_second });
 }
 
 function cancelJob(id) {
@@ -68,6 +75,7 @@ function cancelJob(id) {
 /** Upload a video, with the files of its project if there are any, and open its job. */
 async function submit(file, parameters, signal, project = []) {
   showWork(file.name, goHome);
+  showUpload(file);
   await read("metrics", "blob", signal); // asks for the token, if there is one, before anything is sent
   const showSent = (fraction) => {
     if (fraction < 1) showProgress(fraction, "Uploading", `${Math.round(100 * fraction)} %`);
@@ -94,9 +102,11 @@ function openExample(address) {
   });
 }
 
-// The description needs no token; the metrics do, so that the page asks for it now and not after an upload.
-const description = read("metrics", "text").then(() => read("openapi.json", "json")).then((described) => {
-  offerQualities(described);
+// The first request needs the token, so that the page asks for it now and not after an upload.
+const description = read("v1/server", "json").then(async (server) => {
+  const described = await read("openapi.json", "json");
+  offerTerms(server);
+  offerChoices(described);
   connectPlayer(described);
 });
 connectStart(openFile, openExample);

@@ -7,7 +7,7 @@ const WAIT_MS = 20; // between looks for a picture
 export class Playback {
   /**
    * `container` holds the video, unseen; `onFrame(image, index)` receives each frame, an image that is valid during the
-   * call; `onPlaying(isPlaying)` is called at each start and stop.
+   * call; `onPlaying()` is called at each start and stop.
    */
   constructor(container, onFrame, onPlaying) {
     Object.assign(this, { container, onFrame, onPlaying });
@@ -24,7 +24,7 @@ export class Playback {
 
   /** Whether the video has sound; browsers know it once some of it was decoded. */
   get hasSound() {
-    const { mozHasAudio, webkitAudioDecodedByteCount, audioTracks } = this.video;
+    const { mozHasAudio, webkitAudioDecodedByteCount, audioTracks } = this.video ?? {};
     return Boolean(mozHasAudio || webkitAudioDecodedByteCount || audioTracks?.length);
   }
 
@@ -32,10 +32,8 @@ export class Playback {
     return this.times.length - 1;
   }
 
-  /** Load a preview, `times` of its frames in seconds, and go on with it where the one before is by then. */
-  async open(preview, times) {
-    const findPosition = () => (this.video ? this.target ?? this.index : 0);
-    const index = findPosition();
+  /** Load a preview in place of the one before, with the `times` of its frames in seconds. */
+  async open(preview, times, signal) {
     const video = document.createElement("video");
     Object.assign(video, { muted: this.isMuted, playsInline: true, loop: true, className: "unseen", tabIndex: -1 });
     video.setAttribute("aria-hidden", "true");
@@ -43,22 +41,17 @@ export class Playback {
     this.container.append(video);
     try {
       await once(video, "loadeddata");
-      video.currentTime = middleOf(times, index, video.duration);
-      await once(video, "seeked");
       await waitForPicture(video);
+      signal.throwIfAborted();
     } catch (error) {
       discard(video);
       throw error;
     }
-    const [latest, plays] = [findPosition(), this.isPlaying];
     this.close();
     Object.assign(this, { video, times });
-    video.onplay = video.onpause = () => this.onPlaying(this.isPlaying);
+    video.onplay = video.onpause = () => this.onPlaying();
     video.onseeked = () => this.#finishSeek();
-    this.#handOver(video.currentTime);
     this.#follow(video);
-    if (latest !== index) this.seek(latest);
-    if (plays) this.play();
   }
 
   close() {
@@ -74,13 +67,11 @@ export class Playback {
     this.video.pause();
   }
 
-  toggle() {
-    if (this.isPlaying) this.pause();
-    else this.play();
-  }
-
+  /** Switch the sound on or off, and return whether it is on. */
   toggleSound() {
-    this.isMuted = this.video.muted = !this.isMuted;
+    this.isMuted = !this.isMuted;
+    if (this.video) this.video.muted = this.isMuted;
+    return !this.isMuted;
   }
 
   /** Stop at a frame. */
@@ -90,11 +81,6 @@ export class Playback {
     if (!this.video.seeking) this.#seekTarget();
   }
 
-  /** Stop so many frames after the one that is shown, or sought. */
-  step(count) {
-    this.seek((this.target ?? this.index) + count);
-  }
-
   #seekTarget() {
     this.sought = this.target;
     this.video.currentTime = middleOf(this.times, this.target, this.video.duration);
@@ -102,7 +88,7 @@ export class Playback {
 
   #finishSeek() {
     this.#handOver(this.video.currentTime);
-    if (this.target === this.sought) this.target = null;
+    if (this.target === null || this.target === this.sought) this.target = null; // a video that loops seeks by itself
     else this.#seekTarget();
   }
 
@@ -123,8 +109,7 @@ export class Playback {
   #handOver(time) {
     const picture = copyPicture(this.video);
     if (!picture) return; // it follows, with a time of its own
-    this.index = frameAt(this.times, Math.max(time, (picture.timestamp ?? 0) / 1e6));
-    this.onFrame(picture, this.index);
+    this.onFrame(picture, frameAt(this.times, Math.max(time, (picture.timestamp ?? 0) / 1e6)));
     picture.close?.();
   }
 }

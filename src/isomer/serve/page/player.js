@@ -1,74 +1,88 @@
-// The view of a finished job: its preview, and all that changes what the preview shows.
+// The view of a result: it connects the controls with the job that is open, and draws that.
 
 import { BackgroundFile } from "./background-file.js";
 import { CorrectionInput } from "./correction-input.js";
 import { Downloads } from "./downloads.js";
+import { describeProgress } from "./job-progress.js";
 import { showNotice } from "./messages.js";
 import { ObjectList } from "./objects.js";
-import { Playback } from "./playback.js";
+import { OpenJob } from "./open-job.js";
 import { Renderer } from "./renderer.js";
 import { findVideo, saveVideo } from "./saved-videos.js";
-import { read, request, sleep } from "./server.js";
+import { request } from "./server.js";
 import * as settings from "./settings.js";
 import { connectShortcuts } from "./shortcuts.js";
+import { SoftCutout } from "./soft-cutout.js";
+import { Timeline } from "./timeline.js";
 import { isVisible, showView } from "./views.js";
 import { Zoom } from "./zoom.js";
 
-const POLL_MS = 400;
-const THUMBNAIL_HEIGHT = 54;
+const TOOL_HELP = {
+  select: "Click a thing to keep or drop all of it.",
+  part: "Click a part that is missing or too much.",
+  brush: "Paint what is missing.",
+  eraser: "Paint over what is too much.",
+  box: "Drag a box around the whole object.",
+};
 const $ = (id) => document.getElementById(id);
-const selected = (name) => document.querySelector(`[name=${name}]:checked`).value;
+const { selected } = settings;
 
-const renderer = new Renderer($("canvas"));
-const playback = new Playback($("stage"), showFrame, showPlaying);
+const renderer = new Renderer($("canvas"), $("blurred"));
 const zoom = new Zoom($("viewport"), $("picture"));
-const objects = new ObjectList($("objects-found"), changeChoices);
-const backgroundFile = new BackgroundFile(draw, saveSettings);
+const timeline = new Timeline((index) => current.preview.seek(index));
+const objects = new ObjectList($("objects-found"), (id) => current.edits.toggle(id));
+const backgroundFile = new BackgroundFile(draw, () => {
+  showSettings();
+  saveSettings();
+});
+const softCutout = new SoftCutout(draw);
 const downloads = new Downloads(describeDownload);
 const input = new CorrectionInput({
   picture: $("picture"),
   markers: $("markers"),
   tool: () => selected("tool"),
+  radius: () => Number($("brush-size").value),
   isObject: (x, y) => renderer.isObject(x, y),
+  onBegin: () => current.preview.seek(current.preview.index),
   onCorrection: correct,
+  onAim: draw,
   zoom,
 });
-let current = null; // the job that is open, and what belongs to it alone
+let current = null; // the job that is open
+let saving = Promise.resolve(); // of settings, one after the other
 
-/** Load the preview of a job and show the view. */
-export async function openPlayer(job, signal) {
-  const { times } = await read(`v1/jobs/${job.id}/times`, "json", signal);
-  current = { job, times, signal, pending: [], sending: Promise.resolve(), choices: null, isStale: false, isLoading: false };
-  Object.assign(current, { clicked: null, still: null, prepared: null, hasOtherObjects: false, saving: Promise.resolve() });
-  const { view = "overlay", dropped = null, ...values } = findVideo(job.id)?.settings ?? job.settings;
+/** Show a job that has its first frame; resolves when it is done. `onCancel` is called if the user cancels it. */
+export async function openPlayer(job, signal, onCancel) {
+  const { dropped = null, ...values } = findVideo(job.id)?.settings ?? job.settings;
   settings.restoreSettings(values);
-  document.querySelector(`[name=view][value=${view}]`).checked = true;
-  $("find-objects").hidden = false;
-  objects.clear();
-  objects.drop(dropped);
-  playback.close();
-  $("sound").hidden = true;
-  if (dropped?.length) await findObjects(); // some of them may be gone
-  await loadPreview(current);
-  $("player-name").textContent = $("player-name").title = job.name;
-  $("facts").textContent = `${job.width} × ${job.height}, ${times.length} frames, ${+job.fps.toFixed(2)} fps`;
-  $("scrub").max = playback.lastFrame;
-  document.querySelector("[name=tool][value=auto]").checked = true;
-  showNotice(job.warning ?? (renderer.isSupported ? "" : "This browser has no WebGL: results can be downloaded but not shown."));
-  showView("player", job.name);
-  showChosenView();
-  describeCorrections();
-  zoom.reset();
-  saveVideo(job.id, { thumbnail: renderer.createThumbnail(THUMBNAIL_HEIGHT) });
-  playback.play();
+  objects.show([]);
+  renderer.clear();
   backgroundFile.open(job, signal);
-  if (!objects.length) findObjects();
+  const edges = () => selected("edges");
+  const callbacks = { onFrame: showFrame, onPlaying: showPlaying, onState: showState, onEdit: saveSettings };
+  current = new OpenJob({ job, dropped, signal, objects, timeline, edges, container: $("stage"), ...callbacks });
+  $("player-name").textContent = $("player-name").title = job.name;
+  $("use").textContent = job.commercial ? "Made with weights that allow commercial use." : "Made with non-commercial weights.";
+  $("stage").style.setProperty("--aspect", job.width / job.height);
+  $("stop-job").onclick = onCancel;
+  $("sound").hidden = true;
+  $("position").textContent = "";
+  $("compare").setAttribute("aria-pressed", false);
+  showView("player", job.name);
+  zoom.reset();
+  const thumbnailCount = timeline.reset(job.width / job.height);
+  chooseTool("select");
+  showSettings();
+  showState();
+  if (!renderer.isSupported) showNotice("This browser has no WebGL: results can be downloaded but not shown.");
+  await current.start(thumbnailCount);
+  if (job.warning) showNotice(job.warning);
 }
 
 export function closePlayer() {
   downloads.cancel();
-  playback.close();
   backgroundFile.close();
+  softCutout.request(null);
   current = null;
 }
 
@@ -76,268 +90,162 @@ export function closePlayer() {
 export function connectPlayer(description) {
   settings.offerSettings(description);
   downloads.offer(description);
-  settings.connectSettings(draw, changeSetting);
-  for (const radio of document.querySelectorAll("[name=view]")) {
-    radio.onchange = () => {
-      showChosenView();
-      saveSettings();
-    };
-  }
-  $("play").onclick = () => playback.toggle();
-  $("scrub").oninput = () => playback.seek(Number($("scrub").value));
-  $("sound").onclick = toggleSound;
-  $("zoom-in").onclick = () => zoom.enlarge();
-  $("zoom-out").onclick = () => zoom.reduce();
-  $("full-screen").onclick = toggleFullScreen;
-  $("find-objects").onclick = findObjects;
+  settings.connectSettings(showSettings, (name) => {
+    saveSettings();
+    if (name === "edges") current.update();
+  });
+  $("tools").onchange = () => chooseTool(selected("tool"));
   $("redraw").onclick = () => correct({ redraw: true });
-  $("undo").onclick = undo;
-  $("redo").onclick = redo;
-  $("picture").onpointerenter = $("picture").onfocus = $("scrub").onchange = prepareCorrections;
-  connectShortcuts(
-    {
-      " ": () => playback.toggle(),
-      ArrowLeft: () => playback.step(-1),
-      ArrowRight: () => playback.step(1),
-      Home: () => playback.seek(0),
-      End: () => playback.seek(playback.lastFrame),
-      "+": () => zoom.enlarge(),
-      "-": () => zoom.reduce(),
-      0: () => zoom.reset(),
-      f: toggleFullScreen,
-      m: toggleSound,
-      "Ctrl+z": undo,
-      "Ctrl+Z": redo,
-      "Ctrl+y": redo,
-    },
-    () => isVisible("player"),
-  );
+  $("picture").onpointerenter = $("picture").onfocus = $("timeline").onpointerup = () => current.prepareClicks();
+  const actions = [ // the button, the keys, and what they do
+    ["play", [" "], () => current.preview.toggle()],
+    ["undo", ["Ctrl+z"], () => current.edits.undo()],
+    ["redo", ["Ctrl+Z", "Ctrl+y"], () => current.edits.redo()],
+    ["next-doubt", ["n"], goToNextDoubt],
+    ["compare", ["o"], toggleOriginal],
+    ["sound", ["m"], () => $("sound").setAttribute("aria-pressed", current.preview.video.toggleSound())],
+    ["zoom-in", ["+"], () => zoom.enlarge()],
+    ["zoom-out", ["-"], () => zoom.reduce()],
+    ["full-screen", ["f"], () => (document.fullscreenElement ? document.exitFullscreen() : $("stage").requestFullscreen())],
+    [null, ["0"], () => zoom.reset()],
+    [null, ["ArrowLeft"], () => current.preview.step(-1)],
+    [null, ["ArrowRight"], () => current.preview.step(1)],
+    [null, ["Home"], () => current.preview.seek(0)],
+    [null, ["End"], () => current.preview.seek(Infinity)],
+    [null, ["["], () => $("brush-size").stepDown()],
+    [null, ["]"], () => $("brush-size").stepUp()],
+    ...Object.entries({ v: "select", p: "part", b: "brush", e: "eraser", r: "box" }).map(([key, tool]) => [null, [key], () => chooseTool(tool)]),
+  ];
+  for (const [id, , action] of actions) if (id) $(id).onclick = action;
+  connectShortcuts(Object.fromEntries(actions.flatMap(([, keys, action]) => keys.map((key) => [key, action]))), () => isVisible("player"));
 }
 
-// --- The picture --------------------------------------------------------------------------------------------
+// --- What is shown ------------------------------------------------------------------------------------------
 
-function showFrame(image, index) {
-  renderer.setFrame(current?.still?.index === index ? current.still.image : image);
+function showFrame(image) {
+  const { index, video } = current.preview;
+  renderer.setFrame(image);
   $("stage").style.setProperty("--aspect", renderer.width / renderer.height);
-  $("scrub").value = index;
-  $("position").textContent = `${index + 1} / ${playback.lastFrame + 1}`;
-  if ($("sound").hidden) $("sound").hidden = !playback.hasSound;
+  $("position").textContent = `${index + 1} / ${current.frameCount}`;
+  if (video.hasSound) $("sound").hidden = false;
+  $("sound").setAttribute("aria-pressed", !video.isMuted);
+  timeline.showPosition(index);
+  if (!current.isDone) timeline.addThumbnail(index, image, renderer.width, renderer.height);
   draw();
-  showCorrections();
+  showMarkers();
 }
 
 function draw() {
   if (!current) return;
-  const { width, height } = renderer;
-  const hasFile = selected("view") === "composite" && settings.hasBackgroundFile();
-  const image = hasFile ? backgroundFile.render(current.times[playback.index], playback.isPlaying, width, height) : null;
-  renderer.draw(selected("view"), settings.maskSettings(height / current.job.height), image ?? settings.backgroundSetting());
+  const { job, preview, edits, times } = current;
+  const view = $("compare").ariaPressed === "true" ? "original" : selected("view");
+  const isSoft = view === "cutout" && selected("edges") === "matte" && current.isDone && !preview.isPlaying && !current.spread;
+  const query = new URLSearchParams([...settings.maskParameters(), ...objects.toParameters(edits.dropped)]);
+  softCutout.request(isSoft ? `${current.address}/cutout/${preview.index}?${query}#${edits.revision}` : null);
+  const hasFile = selected("background") === "file" && view === "cutout";
+  const file = hasFile && backgroundFile.render(times?.[preview.index] ?? 0, preview.isPlaying, renderer.width, renderer.height);
+  renderer.draw({
+    view,
+    mask: settings.maskSettings(renderer.height / job.height),
+    background: file || settings.readBackground(),
+    cutout: softCutout.image,
+    showsRest: input.isAiming && !preview.isPlaying,
+  });
 }
 
-function showPlaying(isPlaying) {
+function showPlaying() {
+  const { isPlaying } = current.preview;
   $("play").classList.toggle("on", isPlaying);
   $("play").setAttribute("aria-label", isPlaying ? "Pause" : "Play");
-}
-
-function showChosenView() {
-  const view = selected("view");
-  $("background").hidden = view !== "composite";
-  $("picture").setAttribute("aria-label", `Picture: ${view}`);
-  downloads.suggest(view);
   draw();
 }
 
-function toggleSound() {
-  playback.toggleSound();
-  $("sound").setAttribute("aria-pressed", !playback.isMuted);
+function showSettings() {
+  $("picture").setAttribute("aria-label", `Picture: ${selected("view")}`);
+  downloads.suggest(selected("view") === "cutout" && settings.readBackground() ? "composite" : selected("view"));
+  draw();
 }
 
-function toggleFullScreen() {
-  if (document.fullscreenElement) document.exitFullscreen();
-  else $("stage").requestFullscreen();
+function showMarkers() {
+  const isHere = ({ frame }) => frame === current.preview.index;
+  input.show(current.job.corrections.filter(isHere), current.edits.pending.filter(isHere));
 }
 
-// --- Choices that the server needs for the preview ----------------------------------------------------------
+/** Show all that follows from the progress of the job and from the edits. */
+function showState() {
+  const { job, edits, spread, isDone, frameCount } = current;
+  $("facts").textContent = `${job.width} × ${job.height}, ${frameCount} frames, ${+job.fps.toFixed(2)} fps`;
+  $("job-progress").hidden = isDone;
+  $("segmented").value = job.progress;
+  $("segmented-step").textContent = describeProgress(job);
+  $("redraw").disabled = document.querySelector("[name=background][value=file]").disabled = !isDone;
+  $("undo").disabled = !edits.past.length && !edits.pending.length;
+  $("redo").disabled = !edits.future.length;
+  $("next-doubt").hidden = !current.doubtful.length;
 
-/** The choices that decide which masks the preview has. */
-function readChoices() {
-  return { edges: settings.readSettings().edges, dropped: objects.dropped };
+  timeline.setCount(frameCount);
+  timeline.showMarks({ correction: [...new Set(job.corrections.map(({ frame }) => frame))] });
+  timeline.showReached(isDone ? spread?.reached : [[0, job.frames_done - 1]]);
+  showMarkers();
+
+  objects.showChoice(edits.dropped);
+  const count = objects.objects.length;
+  $("objects-help").textContent =
+    current.loaded.objects === null ? "They appear when all frames are done."
+    : count ? ""
+    : "None. Click on a thing in the picture to keep it.";
+
+  const corrections = job.corrections.length;
+  const work = edits.pending.length ? "Working…" : current.isUpdating ? "Updating…" : "";
+  const text = work || (corrections ? `${corrections} correction${corrections > 1 ? "s" : ""}` : "");
+  if ($("correction-state").textContent !== text) $("correction-state").textContent = text;
+  $("correction-state").classList.toggle("busy", Boolean(work));
 }
 
-function previewAddress(opened, path = "") {
-  return `v1/jobs/${opened.job.id}/preview${path}?${new URLSearchParams([["edges", readChoices().edges], ...objects.toParameters()])}`;
+// --- What the user does -------------------------------------------------------------------------------------
+
+function chooseTool(tool) {
+  document.querySelector(`[name=tool][value=${tool}]`).checked = true;
+  $("tool-help").textContent = TOOL_HELP[tool];
+  $("brush-size").hidden = tool !== "brush" && tool !== "eraser";
+  draw();
 }
 
-/** Show the frame of a new correction until the whole preview is there, which takes much longer. */
-async function loadStill(opened, index) {
-  const response = await request(previewAddress(opened, `/${index}`), { signal: opened.signal });
-  opened.still = { index, image: await createImageBitmap(await response.blob()) };
-  if (opened === current && playback.index === index) showFrame(opened.still.image, index);
+/** Correct the frame that is shown. */
+function correct(change) {
+  const { preview, edits } = current;
+  const correction = { frame: preview.index, ...change };
+  preview.seek(preview.index);
+  if (selected("tool") === "select" && !change.redraw) edits.select(correction);
+  else edits.correct(correction);
 }
 
-/** Have the server compute what a click on this frame needs, while the user still looks at it. */
-function prepareCorrections() {
-  const frame = playback.target ?? playback.index;
-  if (!current || current.prepared === frame) return;
-  current.prepared = frame;
-  request(`v1/jobs/${current.job.id}/corrections/prepare?frame=${frame}`, { method: "POST", signal: current.signal }).catch(() => {});
+function goToNextDoubt() {
+  const { doubtful, preview } = current;
+  if (!doubtful.length) return;
+  const number = preview.isPlaying ? -1 : doubtful.indexOf(preview.position);
+  preview.seek(doubtful[(number + 1) % doubtful.length]);
 }
 
-async function loadPreview(opened) {
-  const choices = readChoices();
-  const address = previewAddress(opened);
-  // The first one has to come; later ones are choices, which go back if the server does not answer.
-  const preview = opened.choices ? await (await request(`${address}&interruptible=true`, { signal: opened.signal })).blob() : await read(address, "blob", opened.signal);
-  opened.signal.throwIfAborted();
-  if (!preview.size) {
-    await opened.sending; // the correction that interrupted it
-    opened.isStale = true;
-    return;
-  }
-  opened.still = null;
-  await playback.open(preview, opened.times);
-  opened.choices = choices;
-}
-
-/** Load the preview again, once more if there are new choices by then; if that fails, go back to those it shows. */
-async function changeChoices() {
-  const opened = current;
-  opened.isStale = true;
-  if (opened.isLoading) return;
-  opened.isLoading = true;
-  describeCorrections();
-  if (opened.job.corrections.length) showSpread(opened).catch(() => {}); // errors are those of the preview
-  try {
-    while (opened.isStale) {
-      opened.isStale = false;
-      const { clicked } = opened;
-      opened.clicked = null;
-      if (clicked) await loadStill(opened, clicked.frame);
-      if (opened.hasOtherObjects && objects.dropped?.length && !opened.isStale) await findObjects(); // some may be gone
-      if (!opened.isStale) await loadPreview(opened);
-    }
-    if (opened === current && opened.hasOtherObjects) findObjects();
-    opened.hasOtherObjects = false;
-  } catch (error) {
-    if (opened !== current) return;
-    const { dropped, ...values } = opened.choices;
-    settings.restoreSettings({ ...settings.readSettings(), ...values });
-    objects.drop(dropped);
-    draw();
-    showNotice(`${error.message} Your last choice was taken back.`);
-  } finally {
-    opened.isLoading = false;
-    if (opened === current) {
-      describeCorrections();
-      saveSettings();
-    }
-  }
-}
-
-/** While the preview is loading, show how far the last correction has spread. */
-async function showSpread(opened) {
-  while (opened.isLoading) {
-    const spread = await (await request(`v1/jobs/${opened.job.id}/corrections/progress`, { signal: opened.signal })).json();
-    const text = spread.is_complete ? "Updating…" : `Updating… ${Math.floor(100 * spread.progress)} %`;
-    if (opened.isLoading) $("correction-state").textContent = text;
-    await sleep(POLL_MS, opened.signal);
-  }
-}
-
-function changeSetting(id) {
-  saveSettings();
-  if (id === "edges") changeChoices();
+function toggleOriginal() {
+  $("compare").setAttribute("aria-pressed", $("compare").ariaPressed !== "true");
+  draw();
 }
 
 /** Keep the settings in this browser, and with the job: the demo has another address, and so other storage, each time. */
 function saveSettings() {
-  const values = { ...settings.readSettings(), view: selected("view"), dropped: objects.dropped };
-  const { id } = current.job;
-  saveVideo(id, { settings: values });
-  const send = () => request(`v1/jobs/${id}/settings`, { method: "POST", body: JSON.stringify(values), keepalive: true });
-  current.saving = current.saving.then(send).catch(console.warn); // the next change sends all of them again
-}
-
-async function findObjects() {
-  const opened = current;
-  const button = $("find-objects");
-  button.textContent = "Finding objects…";
-  try {
-    const { objects: found } = await (await request(`v1/jobs/${opened.job.id}/objects`, { signal: opened.signal })).json();
-    if (opened !== current) return;
-    objects.show(found, opened.times.length);
-    button.hidden = found.length > 0;
-    button.textContent = "No object found";
-  } catch (error) {
-    if (opened !== current) return;
-    button.textContent = "Find objects";
-    showNotice(error.message);
-  }
-}
-
-// --- Corrections --------------------------------------------------------------------------------------------
-
-/** Correct the frame that is shown; several corrections are sent one after the other. */
-function correct(change) {
-  playback.seek(playback.index); // a video that is paused may still go on by some frames
-  const correction = { frame: playback.index, ...change };
-  const body = JSON.stringify(correction);
-  current.pending.push(correction);
-  showCorrections();
-  changeCorrections("", { method: "POST", body, headers: { "Content-Type": "application/json" } }, () => {
-    current.pending.splice(current.pending.indexOf(correction), 1);
-  });
-}
-
-function undo() {
-  if (current.job.corrections.length) changeCorrections("/last", { method: "DELETE" });
-}
-
-function redo() {
-  if (current.job.undone.length) changeCorrections("/redo", { method: "POST" });
-}
-
-function changeCorrections(path, options, onAnswer = () => {}) {
-  const opened = current;
-  opened.sending = opened.sending.then(async () => {
-    try {
-      const job = await (await request(`v1/jobs/${opened.job.id}/corrections${path}`, { ...options, signal: opened.signal })).json();
-      if (opened !== current) return;
-      opened.job = job;
-      onAnswer();
-      showNotice("");
-      const last = job.corrections.at(-1);
-      opened.clicked = options.method === "POST" && last.frame === playback.index && !last.redraw ? last : null;
-      opened.hasOtherObjects = true;
-      changeChoices();
-    } catch (error) {
-      if (opened !== current) return;
-      onAnswer();
-      showNotice(`${error.message} The correction was not made.`);
-    }
-    showCorrections();
-    describeCorrections();
-  });
-}
-
-function showCorrections() {
-  const corrections = [...current.job.corrections, ...current.pending];
-  input.show(corrections.filter(({ frame }) => frame === playback.index));
-}
-
-function describeCorrections() {
-  const count = current.job.corrections.length;
-  const text = current.isLoading ? "Updating…" : count ? `${count} correction${count > 1 ? "s" : ""}` : "";
-  if ($("correction-state").textContent !== text) $("correction-state").textContent = text;
-  $("undo").hidden = !count;
-  $("redo").hidden = !current.job.undone.length;
+  const values = { ...settings.readSettings(), dropped: current.edits.dropped };
+  const { address, job } = current;
+  saveVideo(job.id, { settings: values });
+  const send = () => request(`${address}/settings`, { method: "POST", body: JSON.stringify(values), keepalive: true });
+  saving = saving.then(send).catch(console.warn); // the next change sends all of them again
 }
 
 function describeDownload(format) {
-  const { id, name } = current.job;
+  const { address, job, edits } = current;
   const chosen = settings.downloadParameters().filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
-  const parameters = new URLSearchParams([...chosen, ...objects.toParameters($("objects").checked)]);
-  const results = `v1/jobs/${id}/results`;
-  const url = format === "project" ? `v1/jobs/${id}/project` : `${results}/${format}`;
-  return { url: `${url}?${parameters}`, results, name: `${name.replace(/\.[^.]*$/, "")}_${format}` };
+  const parameters = new URLSearchParams([...chosen, ...objects.toParameters(edits.dropped, $("objects").checked)]);
+  const results = `${address}/results`;
+  const url = format === "project" ? `${address}/project` : `${results}/${format}`;
+  return { url: `${url}?${parameters}`, results, name: `${job.name.replace(/\.[^.]*$/, "")}_${format}` };
 }

@@ -3,7 +3,9 @@
 
 import { adjustMask } from "./mask-adjustments.js";
 
-const VIEWS = { overlay: 0, mask: 1, cutout: 2, probability: 3, composite: 4, original: 5 };
+const VIEWS = { overlay: 0, mask: 1, cutout: 2, original: 3 };
+const REST_OPACITY = 0.22; // of what is left out, while the user aims at it
+const MAX_SIDE = 2048; // of the canvas, in pixels
 const BLURRED_SIDE = 25; // pixels of the frame's shorter side that a blurred background keeps, as in downloads
 
 const VERTEX_SHADER = `
@@ -19,10 +21,12 @@ precision highp float;
 uniform sampler2D picture;  // the frame above its probability map
 uniform sampler2D adjusted;  // opacity of the object
 uniform sampler2D background;
+uniform sampler2D cutout;  // the frame with soft edges
 uniform vec2 size;  // of the frame, in pixels
 uniform float threshold;
 uniform bool isAdjusted;
-uniform vec4 color;  // of the background; alpha 0 takes the texture
+uniform bool hasCutout;
+uniform float rest;  // opacity of what is not the object
 uniform int view;
 varying vec2 at;
 
@@ -44,15 +48,9 @@ bool isOutline() {
       || here != mask(at + vec2(0.0, step.y)) || here != mask(at - vec2(0.0, step.y));
 }
 
-// Black, violet, red, orange, pale yellow: brighter all the way.
-vec3 heat(float p) {
-  vec3 low = mix(vec3(0.02, 0.02, 0.05), vec3(0.31, 0.07, 0.48), smoothstep(0.0, 0.3, p));
-  vec3 high = mix(vec3(0.98, 0.53, 0.38), vec3(0.99, 0.97, 0.75), smoothstep(0.75, 1.0, p));
-  return mix(mix(low, vec3(0.71, 0.21, 0.47), smoothstep(0.25, 0.55, p)), high, smoothstep(0.5, 0.8, p));
-}
-
 void main() {
   vec3 c = texture2D(picture, inside(at) * vec2(1.0, 0.5)).rgb;
+  float alpha = 1.0;
   if (view == 0) {
     float gray = dot(c, vec3(0.299, 0.587, 0.114));
     c = isOutline() ? mix(vec3(1.0), TINT, 0.3)
@@ -60,14 +58,13 @@ void main() {
   } else if (view == 1) {
     c = vec3(mask(at));
   } else if (view == 2) {
-    vec2 square = floor(at * size / 12.0);
-    c = mix(vec3(mod(square.x + square.y, 2.0) < 0.5 ? 0.16 : 0.22), c, opacity(at));
-  } else if (view == 3) {
-    c = heat(probability(at));
-  } else if (view == 4) {
-    c = mix(color.a > 0.5 ? color.rgb : texture2D(background, at).rgb, c, opacity(at));
+    vec4 object = hasCutout ? texture2D(cutout, at) : vec4(c, opacity(at));
+    vec4 behind = texture2D(background, at);
+    vec4 result = mix(mix(behind * behind.a, vec4(c, 1.0), rest), vec4(object.rgb, 1.0), object.a);  // premultiplied
+    c = result.rgb;
+    alpha = result.a;
   }
-  gl_FragColor = vec4(c, 1.0);
+  gl_FragColor = vec4(c, alpha);
 }`;
 
 /**
@@ -76,10 +73,10 @@ void main() {
  * A frame is copied once, by `setFrame`: all that is drawn, measured or corrected afterwards is of that copy.
  */
 export class Renderer {
-  constructor(canvas) {
-    this.canvas = canvas;
+  /** `blurred` is a second canvas, which receives the blurred frame. */
+  constructor(canvas, blurred) {
+    Object.assign(this, { canvas, blurred });
     this.copy = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-    this.blurred = document.createElement("canvas").getContext("2d");
     this.opacity = null; // of the adjusted mask, if there are adjustments
     const gl = canvas.getContext("webgl", { preserveDrawingBuffer: true }); // so that "save image as" has an image
     this.isSupported = gl !== null;
@@ -98,23 +95,27 @@ export class Renderer {
   setFrame(image) {
     const width = image.displayWidth ?? image.videoWidth ?? image.width;
     const height = image.displayHeight ?? image.videoHeight ?? image.height;
-    if (this.copy.canvas.width !== width || this.copy.canvas.height !== height) {
-      Object.assign(this.copy.canvas, { width, height });
-      Object.assign(this.canvas, { width, height: height / 2 });
-    }
+    resize(this.copy.canvas, width, height);
     this.copy.drawImage(image, 0, 0, width, height);
+    this.#blurFrame();
     if (!this.isSupported) return;
     this.gl.activeTexture(this.gl.TEXTURE0);
     this.gl.texImage2D(this.gl.TEXTURE_2D, 0, this.gl.RGB, this.gl.RGB, this.gl.UNSIGNED_BYTE, this.copy.canvas);
   }
 
+  /** Show nothing until the next frame. */
+  clear() {
+    this.copy.canvas.width = this.canvas.width = 0;
+  }
+
   /**
    * Draw the frame.
    *
-   * `mask` has the settings of `adjustMask`. `background` is a color, [r, g, b] up to 1, an image of the frame's size, or
-   * null for the blurred frame.
+   * `mask` has the settings of `adjustMask`. The others are for the view `cutout`: `background` is a color such as
+   * "#00ff00", "blur" or an image of the frame's size, else there is none; `cutout` is an image with alpha to show
+   * instead of the frame, or null; `showsRest` lets the rest of the frame shine through.
    */
-  draw(view, mask, background) {
+  draw({ view, mask, background, cutout, showsRest }) {
     if (!this.isSupported || !this.width) return;
     const { gl, uniforms, width, height } = this;
     this.threshold = mask.threshold;
@@ -123,34 +124,31 @@ export class Renderer {
       gl.activeTexture(gl.TEXTURE1);
       gl.texImage2D(gl.TEXTURE_2D, 0, gl.LUMINANCE, width, height, 0, gl.LUMINANCE, gl.UNSIGNED_BYTE, this.opacity);
     }
-    const isColor = Array.isArray(background);
-    if (view === "composite" && !isColor) {
-      gl.activeTexture(gl.TEXTURE2);
-      gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGB, gl.RGB, gl.UNSIGNED_BYTE, background ?? this.#blurFrame());
+    gl.activeTexture(gl.TEXTURE2);
+    gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, gl.RGBA, gl.UNSIGNED_BYTE, this.#toImage(background));
+    if (cutout) {
+      gl.activeTexture(gl.TEXTURE3);
+      gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, gl.RGBA, gl.UNSIGNED_BYTE, cutout);
     }
-    gl.viewport(0, 0, width, height);
+    const scale = cutout ? Math.min(cutout.height / height, MAX_SIDE / Math.max(width, height)) : 1;
+    resize(this.canvas, Math.round(scale * width), Math.round(scale * height));
+    gl.viewport(0, 0, this.canvas.width, this.canvas.height);
     gl.uniform2f(uniforms.size, width, height);
     gl.uniform1f(uniforms.threshold, mask.threshold);
     gl.uniform1i(uniforms.isAdjusted, this.opacity ? 1 : 0);
-    gl.uniform4f(uniforms.color, ...(isColor ? background : [0, 0, 0]), isColor ? 1 : 0);
+    gl.uniform1i(uniforms.hasCutout, cutout ? 1 : 0);
+    gl.uniform1f(uniforms.rest, showsRest ? REST_OPACITY : 0);
     gl.uniform1i(uniforms.view, VIEWS[view]);
     gl.drawArrays(gl.TRIANGLE_STRIP, 0, 4);
   }
 
   /** Whether the mask that is shown covers a point, given as fractions of width and height. */
   isObject(x, y) {
+    if (!this.width) return false;
     const column = Math.min(this.width - 1, Math.floor(x * this.width));
     const row = Math.min(this.height - 1, Math.floor(y * this.height));
     if (this.opacity) return this.opacity[row * this.width + column] > 127;
     return this.copy.getImageData(column, this.height + row, 1, 1).data[0] / 255 >= this.threshold;
-  }
-
-  /** Return the drawn picture as a small JPEG, a data URL. */
-  createThumbnail(height) {
-    const small = document.createElement("canvas");
-    Object.assign(small, { width: Math.round((height * this.width) / this.height), height });
-    small.getContext("2d").drawImage(this.canvas, 0, 0, small.width, small.height);
-    return small.toDataURL("image/jpeg", 0.7);
   }
 
   #adjust(mask) {
@@ -162,13 +160,20 @@ export class Renderer {
     return adjustMask(probability, this.width, this.height, mask);
   }
 
+  #toImage(background) {
+    if (background === "blur") return this.blurred;
+    if (typeof background !== "string") return background;
+    const color = background.startsWith("#") ? `${background}ff`.match(/\w\w/g).map((digits) => parseInt(digits, 16)) : [0, 0, 0, 0];
+    return new ImageData(Uint8ClampedArray.from(color), 1, 1);
+  }
+
   #blurFrame() {
-    const { canvas } = this.blurred;
-    const scale = BLURRED_SIDE / Math.min(this.width, this.height);
-    Object.assign(canvas, { width: Math.ceil(this.width * scale), height: Math.ceil(this.height * scale) });
-    this.blurred.imageSmoothingQuality = "high";
-    this.blurred.drawImage(this.copy.canvas, 0, 0, this.width, this.height, 0, 0, canvas.width, canvas.height);
-    return canvas;
+    const { blurred, width, height } = this;
+    const scale = BLURRED_SIDE / Math.min(width, height);
+    resize(blurred, Math.ceil(width * scale), Math.ceil(height * scale));
+    const context = blurred.getContext("2d");
+    context.imageSmoothingQuality = "high";
+    context.drawImage(this.copy.canvas, 0, 0, width, height, 0, 0, blurred.width, blurred.height);
   }
 
   #prepare(gl) {
@@ -189,9 +194,9 @@ export class Renderer {
     gl.enableVertexAttribArray(0);
     gl.vertexAttribPointer(0, 2, gl.FLOAT, false, 0, 0);
     gl.pixelStorei(gl.UNPACK_ALIGNMENT, 1);
-    const names = ["size", "threshold", "isAdjusted", "color", "view"];
+    const names = ["size", "threshold", "isAdjusted", "hasCutout", "rest", "view"];
     this.uniforms = Object.fromEntries(names.map((name) => [name, gl.getUniformLocation(program, name)]));
-    for (const [unit, name] of ["picture", "adjusted", "background"].entries()) {
+    for (const [unit, name] of ["picture", "adjusted", "background", "cutout"].entries()) {
       gl.activeTexture(gl.TEXTURE0 + unit);
       gl.bindTexture(gl.TEXTURE_2D, gl.createTexture());
       for (const axis of [gl.TEXTURE_WRAP_S, gl.TEXTURE_WRAP_T]) gl.texParameteri(gl.TEXTURE_2D, axis, gl.CLAMP_TO_EDGE);
@@ -199,4 +204,9 @@ export class Renderer {
       gl.uniform1i(gl.getUniformLocation(program, name), unit);
     }
   }
+}
+
+/** Give a canvas a size; setting the same one would clear it. */
+function resize(canvas, width, height) {
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
 }

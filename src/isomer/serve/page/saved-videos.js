@@ -1,9 +1,9 @@
 // The user's videos: their job IDs and settings, kept in this browser because only the demo lists its jobs.
 
 const KEY = `isomer:videos:${location.pathname}`;
-const MAX_VIDEOS = 50; // each with a thumbnail; browsers store about 5 MB
+const MAX_VIDEOS = 50;
 
-/** Return the videos, newest first: `id`, `name`, `quality`, `thumbnail`, `settings`, `framesPerSecond`. */
+/** Return the videos, newest first: `id`, `name`, `quality`, `settings`, `framesPerSecond`. */
 export function listVideos() {
   try {
     return JSON.parse(localStorage.getItem(KEY)) ?? [];

@@ -1,14 +1,23 @@
-// The controls that decide how the preview looks and what is downloaded.
+// The controls that decide how the result looks and what is downloaded.
 
 const $ = (id) => document.getElementById(id);
 const options = [...document.querySelectorAll("[data-option]")]; // controls with the names of the server's parameters
-const extras = [$("background-kind"), $("color"), $("background-id")];
+const controls = [...options, $("color"), $("background-id")];
+const GROUPS = ["view", "background", "edges"]; // of radio buttons
 const EDGES_HELP = {
-  map: "Soft edges, the fastest downloads.",
-  refined: "Edges follow the picture. 0.01 s more for a frame of 854 × 480.",
-  matte: "Hair and motion blur let the background through, in downloads only. 0.04 s more for a frame of 854 × 480.",
+  map: "A little blurred; the quickest to download.",
+  refined: "They follow the outline in the picture.",
+  matte: "For hair, fur and motion blur. Pause to see them.",
 };
 let defaults = {};
+
+/** Return the value of a group of radio buttons. */
+export const selected = (name) => document.querySelector(`[name=${name}]:checked`).value;
+
+function select(name, value) {
+  const radio = [...document.getElementsByName(name)].find((other) => other.value === value);
+  if (radio) radio.checked = true;
+}
 
 /** Set the controls to the ranges and defaults that the server describes. */
 export function offerSettings({ paths }) {
@@ -17,14 +26,10 @@ export function offerSettings({ paths }) {
   for (const control of options) {
     const { schema, description } = described[control.id];
     control.closest("label").title = description;
-    if (control.matches("select")) control.replaceChildren(...schema.enum.map((name) => new Option(name, name)));
-    else if (control.type !== "checkbox") limit(control, schema);
+    if (control.type !== "checkbox") limit(control, schema);
     setValue(control, schema.default);
   }
-  const background = described.background.schema.default;
-  if (background.startsWith("blur")) $("background-kind").value = "blur";
-  if (/^#/.test(background)) $("color").value = background;
-  describeSettings();
+  select("edges", described.edges.schema.default);
   defaults = readSettings();
 }
 
@@ -36,22 +41,30 @@ function limit(control, schema) {
   if (!isNaN(maximum)) control.max = maximum;
 }
 
-/** Return the values of all controls by their IDs. */
+/** Return the values of all controls by their IDs, and of the groups by their names. */
 export function readSettings() {
-  return Object.fromEntries([...options, ...extras].map((control) => [control.id, getValue(control)]));
+  const values = controls.map((control) => [control.id, getValue(control)]);
+  return Object.fromEntries([...values, ...GROUPS.map((name) => [name, selected(name)])]);
 }
 
 /** Set the controls to values of `readSettings`; those without a value get their defaults. */
-export function restoreSettings(values = {}) {
-  for (const [id, value] of Object.entries({ ...defaults, ...values })) if ($(id)) setValue($(id), value);
+export function restoreSettings(values) {
+  if (values.view === "composite") values = { ...values, background: values["background-kind"] }; // of earlier versions
+  for (const control of controls) setValue(control, values[control.id] ?? defaults[control.id]);
+  for (const name of GROUPS) for (const value of [defaults[name], values[name]]) select(name, value);
   describeSettings();
 }
 
-/** The settings as parameters of a download. */
+/** The settings of the mask as parameters of a request. */
+export function maskParameters() {
+  const adjustments = options.filter(({ id }) => id !== "objects").map((control) => [control.id, getValue(control)]);
+  return [...adjustments, ["edges", selected("edges")]];
+}
+
+/** All settings as parameters of a download. */
 export function downloadParameters() {
-  const values = options.map((control) => [control.id, getValue(control)]);
-  const backgrounds = { color: $("color").value, blur: "blur", file: $("background-id").value };
-  return [...values, ["background", backgrounds[$("background-kind").value] || backgrounds.color]];
+  const background = readBackground();
+  return [...maskParameters(), ["objects", $("objects").checked], ...(background ? [["background", background]] : [])];
 }
 
 /** The adjustments as `adjustMask` takes them, lengths in pixels of a preview that is smaller by `scale`. */
@@ -66,29 +79,27 @@ export function maskSettings(scale) {
   };
 }
 
-/** Whether the background is a file of the user. */
-export function hasBackgroundFile() {
-  return $("background-kind").value === "file";
+/** The background as the server takes it: a color, "blur", the name of an upload, or "" for none. */
+export function readBackground() {
+  const value = selected("background");
+  return { transparent: "", color: $("color").value, file: $("background-id").value }[value] ?? value;
 }
 
-/** The background as the renderer takes it: a color, or null for the blurred frame. */
-export function backgroundSetting() {
-  return $("background-kind").value === "blur" ? null : $("color").value.match(/\w\w/g).map((digits) => parseInt(digits, 16) / 255);
-}
-
-/** Call `onInput` at every change of a control, and `onChange(id)` when the user lets it go. */
+/** Call `onInput` at every change of a control, and `onChange(name)` when the user lets it go. */
 export function connectSettings(onInput, onChange) {
-  for (const control of [...options, ...extras]) {
+  for (const control of [...controls, ...GROUPS.flatMap((name) => [...document.getElementsByName(name)])]) {
     control.addEventListener("input", () => {
+      if (control.name === "background" || control.value === "matte") select("view", "cutout"); // which alone shows them
       describeSettings();
       onInput();
     });
-    control.addEventListener("change", () => onChange(control.id));
+    control.addEventListener("change", () => onChange(control.name || control.id));
   }
   $("reset").onclick = () => {
-    restoreSettings();
+    for (const control of options) setValue(control, defaults[control.id]);
+    describeSettings();
     onInput();
-    for (const { id } of options) onChange(id);
+    onChange("reset");
   };
 }
 
@@ -97,9 +108,10 @@ function describeSettings() {
     const value = control.parentElement.querySelector(".value");
     if (value) value.textContent = control.step < 0.1 ? Number(control.value).toFixed(2) : control.value;
   }
-  $("color").hidden = $("background-kind").value !== "color";
-  $("background-file").hidden = !hasBackgroundFile();
-  $("edges-help").textContent = EDGES_HELP[$("edges").value] ?? "";
+  $("color-swatch").style.background = $("color").value;
+  $("background-color").hidden = selected("background") !== "color";
+  $("background-file").hidden = selected("background") !== "file";
+  $("edges-help").textContent = EDGES_HELP[selected("edges")];
 }
 
 const getValue = (control) => (control.type === "checkbox" ? control.checked : control.value);

@@ -8,12 +8,14 @@ import { showView } from "./views.js";
 const RELATIVE_TIME = { fast: 0.9, default: 1, best: 7 }; // measured: see Qualities in benchmarks/README.md
 const RELATIVE_TEXT = { fast: "a little faster", default: "for most videos", best: "takes 7 times as long" };
 const FRAMES_PER_SECOND = 30; // of most videos; browsers do not tell that of a file
+const DETECTOR_OPTIONS = ["names", "commercial"];
 const MIN_SECONDS = 0.5; // of a part
 const $ = (id) => document.getElementById(id);
 
-/** Offer the quality presets that the server describes. */
-export function offerQualities({ paths, components }) {
-  const { schema, description } = paths["/v1/jobs"].post.parameters.find(({ name }) => name === "quality");
+/** Offer the quality presets and the detector as the server describes them. */
+export function offerChoices({ paths, components }) {
+  const described = Object.fromEntries(paths["/v1/jobs"].post.parameters.map((parameter) => [parameter.name, parameter]));
+  const { schema, description } = described.quality;
   const labels = components.schemas.QualityName.enum.map((quality) => {
     const label = document.createElement("label");
     label.innerHTML = `<input type="radio" name="quality" value="${quality}"><b>${quality}</b> <small></small>`;
@@ -23,6 +25,13 @@ export function offerQualities({ paths, components }) {
   $("qualities").append(...labels);
   $("qualities").title = description;
   $("qualities").hidden = false;
+  for (const id of DETECTOR_OPTIONS) $(id).checked = described[id].schema.default;
+  $("commercial").disabled = $("commercial").checked; // such a server has no other jobs
+  $("detector").onchange = () => {
+    $("names").disabled = $("commercial").checked;
+    $("qualities").disabled = DETECTOR_OPTIONS.some((id) => $(id).checked);
+  };
+  $("detector").onchange();
 }
 
 /** Show a file with what can be chosen; `onBegin` receives the parameters of its upload. */
@@ -77,7 +86,7 @@ function offerRange(duration) {
 }
 
 function readParameters() {
-  const parameters = {};
+  const parameters = Object.fromEntries(DETECTOR_OPTIONS.map((id) => [id, $(id).checked]));
   const quality = document.querySelector("[name=quality]:checked")?.value;
   if (quality) parameters.quality = quality;
   const crop = $("setup-picture").hidden ? "" : readCrop($("setup-video"));

@@ -71,7 +71,7 @@ function showList(videos) {
 function createItem(video) {
   const item = document.createElement("li");
   const link = Object.assign(document.createElement("a"), { href: `#${video.id}` });
-  const image = Object.assign(new Image(), { src: video.thumbnail ?? "icon.svg", alt: "" });
+  const image = Object.assign(new Image(), { src: "icon.svg", alt: "" });
   const [name, state] = [document.createElement("b"), document.createElement("small")];
   name.textContent = video.name;
   link.append(image, name, state);
@@ -89,7 +89,7 @@ async function describeState(id, item, state) {
     const job = await (await request(`v1/jobs/${id}`)).json();
     const kept = job.expires ? `kept for another ${formatDuration(job.expires - Date.now() / 1000)}` : "kept until you delete it";
     state.textContent = STATES[job.state] ?? `${kept}, ${formatBytes(job.bytes)}`;
-    if (job.state !== "done" || item.querySelector("img[src^=data]")) return;
+    if (job.state !== "done") return;
     const { thumbnails } = await (await request(`v1/jobs/${id}/thumbnails?count=1`)).json();
     item.querySelector("img").src = thumbnails[0].image;
   } catch (error) {

@@ -58,6 +58,7 @@ export class Zoom {
     const limit = (value, size) => Math.max((-size * (this.scale - 1)) / 2, Math.min((size * (this.scale - 1)) / 2, value));
     [this.x, this.y] = [limit(this.x, width), limit(this.y, height)];
     style.transform = this.isZoomed ? `translate(${this.x}px, ${this.y}px) scale(${this.scale})` : "";
+    this.picture.classList.toggle("zoomed", this.isZoomed);
     style.setProperty("--zoom", this.scale);
   }
 }

@@ -1,0 +1,160 @@
+// The job that the player shows. It follows the job to its end, and keeps preview, objects and timeline up to date.
+
+import { Edits } from "./edits.js";
+import { followJob } from "./job-progress.js";
+import { showNotice } from "./messages.js";
+import { Preview } from "./preview.js";
+import { read, request, sleep } from "./server.js";
+
+const POLL_MS = 250;
+
+export class OpenJob {
+  /**
+   * `objects` and `timeline` are filled in; `edges()` returns the user's choice. `onState()` is called when there is
+   * something new to show, `onEdit()` after each edit. For the others see `Edits` and `Preview`.
+   */
+  constructor({ job, dropped, signal, objects, timeline, edges, container, onFrame, onPlaying, onState, onEdit }) {
+    Object.assign(this, { job, signal, objects, timeline, edges });
+    this.onState = () => signal.aborted || onState();
+    this.address = `v1/jobs/${job.id}`;
+    this.times = null; // of the frames in seconds, once the job is done
+    this.doubtful = []; // frames, the worst first
+    this.spread = null; // how far the last correction has come, while it is on its way
+    this.isUpdating = false;
+    this.loaded = { objects: null, video: null }; // for which state of the edits
+    const onChange = () => {
+      onEdit();
+      this.onState();
+      return this.update();
+    };
+    this.edits = new Edits({ job, objects, dropped, signal, onChange, onState: this.onState });
+    const address = (index) => `${this.address}/preview/${index}?${this.#describeMasks()}&wait=false`;
+    this.preview = new Preview({ job, address, container, signal, onFrame, onPlaying });
+  }
+
+  get isDone() {
+    return this.times !== null;
+  }
+
+  get frameCount() {
+    return Math.max(this.job.frames_total ?? 0, this.job.frames_done);
+  }
+
+  /** Show the first frame and play; resolves when the job is done. */
+  async start(thumbnailCount) {
+    const { job, preview, signal } = this;
+    preview.showStills();
+    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) preview.toggle();
+    const takeProgress = ({ corrections, undone, ...progress }) => {
+      Object.assign(job, progress); // the answers to corrections may be newer
+      this.onState();
+    };
+    if (job.state !== "done") takeProgress(await followJob(job.id, signal, takeProgress));
+    this.times = (await this.#read("times")).times;
+    this.update();
+    await this.timeline.showThumbnails((await this.#read(`thumbnails?count=${thumbnailCount}`)).thumbnails);
+  }
+
+  /** Show the masks as they are now: at once in single pictures, then in a new video. Resolves with the first picture. */
+  update() {
+    if (this.isDone && !this.isUpdating) this.#catchUp();
+    return this.preview.showStills();
+  }
+
+  /** Have the server compute what a click on this frame needs, while the user still looks at it. */
+  prepareClicks() {
+    const frame = this.preview.position;
+    if (!this.isDone || this.prepared === frame) return;
+    this.prepared = frame;
+    request(`${this.address}/corrections/prepare?frame=${frame}`, { method: "POST", signal: this.signal }).catch(() => {});
+  }
+
+  #read(path, type = "json") {
+    return read(`${this.address}/${path}`, type, this.signal);
+  }
+
+  #describeChoice() {
+    return new URLSearchParams(this.objects.toParameters(this.edits.dropped));
+  }
+
+  #describeMasks() {
+    const edges = this.edges() === "map" ? "map" : "refined"; // the preview has no soft edges
+    return new URLSearchParams([["edges", edges], ...this.#describeChoice()]);
+  }
+
+  #describeState() {
+    return `${this.edits.revision}?${this.#describeMasks()}`;
+  }
+
+  /** Load what follows from the edits, again if the user has made more of them meanwhile. */
+  async #catchUp() {
+    this.isUpdating = true;
+    this.onState();
+    let [state, failure] = [null, null];
+    while (state !== this.#describeState() && !this.signal.aborted) {
+      state = this.#describeState();
+      failure = await this.#load(state).catch((error) => error);
+      await this.edits.queue; // an edit that is being made may have caused a failure
+    }
+    if (this.signal.aborted) return;
+    if (failure) showNotice(failure.message);
+    else if (this.loaded.video === state) this.preview.showVideo();
+    this.isUpdating = false;
+    this.onState();
+  }
+
+  /** Load objects, video and timeline, as long as the edits are in a state. */
+  async #load(state) {
+    const { loaded } = this;
+    if (loaded.objects !== this.edits.revision) {
+      await this.#followSpread();
+      await this.#loadObjects();
+    }
+    while (loaded.video !== state && state === this.#describeState()) {
+      const video = await this.#read(`preview?${this.#describeMasks()}&interruptible=true`, "blob");
+      if (!video.size) await this.edits.queue; // a correction has interrupted it
+      if (!video.size || state !== this.#describeState()) continue;
+      await this.preview.video.open(video, this.times, this.signal);
+      loaded.video = state;
+    }
+    if (state === this.#describeState()) await this.#loadTimeline();
+  }
+
+  /** Show the corrections spreading, until they have reached all frames. */
+  async #followSpread() {
+    const { preview } = this;
+    const hasReached = () => this.spread?.reached.some(([first, last]) => first <= preview.index && preview.index <= last);
+    try {
+      for (let spread; !(spread = await this.#read("corrections/progress")).is_complete && !spread.error; ) {
+        const hadReached = hasReached();
+        this.spread = spread;
+        if (hasReached() && !hadReached && !preview.isPlaying) preview.showStills();
+        this.onState();
+        await sleep(POLL_MS, this.signal);
+      }
+      if (this.spread && !hasReached()) preview.showStills();
+    } finally {
+      this.spread = null;
+      this.onState();
+    }
+  }
+
+  async #loadObjects() {
+    const { edits } = this;
+    const { revision } = edits;
+    const { objects } = await this.#read("objects");
+    this.signal.throwIfAborted();
+    if (revision !== edits.revision) return;
+    this.objects.show(objects, this.frameCount);
+    edits.dropped &&= edits.dropped.filter((id) => this.objects.find(id)); // corrections remove some
+    this.loaded.objects = revision;
+    this.onState();
+  }
+
+  async #loadTimeline() {
+    const { cuts, doubtful } = await this.#read(`timeline?${this.#describeChoice()}`);
+    this.signal.throwIfAborted();
+    this.doubtful = doubtful;
+    this.timeline.showMarks({ cut: cuts, doubt: doubtful });
+  }
+}

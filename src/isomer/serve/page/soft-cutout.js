@@ -1,0 +1,31 @@
+// One frame of the cutout exactly as it is downloaded. The preview has no soft edges, which take too long for playing.
+
+import { request, sleep } from "./server.js";
+
+const DELAY_MS = 250; // so that stepping through frames or moving a slider does not request each one
+
+export class SoftCutout {
+  /** `onLoad()` is called when `image` is there. */
+  constructor(onLoad) {
+    Object.assign(this, { onLoad, address: null, image: null, abort: null });
+  }
+
+  /** Load the image of an address unless it is the present one; null for none. */
+  async request(address) {
+    if (address === this.address) return;
+    this.abort?.abort();
+    this.image?.close();
+    Object.assign(this, { address, image: null, abort: new AbortController() });
+    if (!address) return;
+    const { signal } = this.abort;
+    try {
+      await sleep(DELAY_MS, signal);
+      const image = await createImageBitmap(await (await request(address, { signal })).blob(), { premultiplyAlpha: "none" });
+      if (signal.aborted) return;
+      this.image = image;
+      this.onLoad();
+    } catch (error) {
+      if (!signal.aborted) console.warn(error); // the frame stays that of the preview
+    }
+  }
+}
