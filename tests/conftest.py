@@ -84,6 +84,12 @@ def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPa
 
 
 @pytest.fixture(autouse=True)
+def no_download(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Name a folder without the detector, so that no test downloads it."""
+    monkeypatch.setenv("ISOMER_DETECTOR", str(Path(__file__).parent))
+
+
+@pytest.fixture(autouse=True)
 def no_progress_lines(monkeypatch: pytest.MonkeyPatch) -> None:
     """Print no lines of progress, which a command on a slow machine adds to its messages."""
     monkeypatch.setattr("isomer.progress.LINE_INTERVAL", math.inf)

@@ -116,7 +116,7 @@ LATER: dict[str, tuple[Callable[[Path], Path], Callable[[Path], object]]] = {
     "project": (in_json("project/a.isomer.json", lambda c: c.update(isomer_project=2)), read_project),
     "project's results": (in_json("project/a.isomer.json", lambda c: c.update(format=3)), read_project),
     "project's key": (in_json("project/a.isomer.json", lambda c: c.update(notes="x")), read_project),
-    "object's key": (in_json("project/a.isomer.json", lambda c: c["objects"][0].update(color="red")), read_project),
+    "object's key": (in_json("project/a.isomer.json", lambda c: c["objects"][0].update(notes="x")), read_project),
     "manifest": (in_json("batch/manifest.json", lambda c: c.update(format=2)), read_settings),
     "record's key": (
         in_json("batch/manifest.json", lambda c: next(iter(c["videos"].values())).update(a=1)),
@@ -148,7 +148,7 @@ def test_what_a_later_version_stored_is_refused_and_stays(case: str, tmp_path: P
     before = path.read_bytes()
     with pytest.raises(InputError) as caught:
         read(path)
-    names_key = 'unknown key "(notes|name)".*; correct it or, if the file was ' if case.endswith("t's key") else ""
+    names_key = 'unknown key "notes".*; correct it or, if the file was ' if case.endswith("t's key") else ""
     assert re.fullmatch(
         f"{re.escape(str(path))}: {names_key}made by a later Isomer[;,] update Isomer", str(caught.value)
     )
