@@ -169,7 +169,7 @@ def read_mask(path: Path, max_pixels: int) -> NDArray[np.bool_]:
     brightness = read_image(path, max_pixels).max(-1) if alpha is None else alpha
     is_shaded = len(np.unique(brightness)) > _MAX_GRAY_IDS + 1  # by a soft brush, compression or a camera
     if is_shaded or is_lossy(data) or (image.palette is not None and not image.begins_with_black):
-        values = brightness / max(int(brightness.max()), 1)
+        values: NDArray[Any] = brightness / max(int(brightness.max()), 1)
         if is_shaded and np.count_nonzero((values > 0.1) & (values < 0.9)) > values.size / 2:
             raise InputError(f"{path}: is a photograph, not a mask; paint the object on black")
     else:

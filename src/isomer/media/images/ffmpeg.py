@@ -108,6 +108,7 @@ def _decode_alpha(container: InputContainer, picture: VideoFrame) -> NDArray[np.
         if stream.format and stream.format.name.startswith("gray"):
             container.seek(0)
             gray = next(container.decode(stream))
+            assert isinstance(gray, VideoFrame)
             if (gray.width, gray.height) == (picture.width, picture.height):
                 return np.asarray(gray.to_ndarray(format="gray"), np.uint8)
     return None
