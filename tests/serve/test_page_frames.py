@@ -32,6 +32,7 @@ READ_FRAME = f"""
   const context = copy.getContext("2d", {{ willReadFrequently: true }});
   /** The frame number that the original or the cutout shows, or -1 where picture and mask of the cutout disagree. */
   function readFrame(isOriginal = false) {{
+    context.clearRect(0, 0, copy.width, copy.height);
     context.drawImage(canvas, 0, 0);
     let number = 0;
     for (let bit = 0; bit < {BITS}; bit++) {{
