@@ -23,11 +23,13 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "quality flow max-step key-interval passes precision edges batch ahead fill-holes min-area grow shrink "
         "feather objects keep drop background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail help-all",
+        "names commercial",
     ),
     "benchmark": (
         "video model size backend device key-interval batch against frames repeats rounds json plot",
         "quality flow max-step views smoothing passes precision edges ahead quiet verbose",
         "overwrite crop detail help-all",
+        "format",
     ),
     "completion": ("", "quiet verbose", "help-all"),
     "convert": (
@@ -36,12 +38,18 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "verbose",
         "overwrite format help-all",
     ),
-    "correct": ("", "add remove box mask object undo max-pixels json quiet verbose", "redraw help-all"),
+    "correct": (
+        "",
+        "add remove box mask object undo max-pixels json quiet verbose",
+        "redraw help-all",
+        "names commercial",
+    ),
     "demo": (
         "port no-browser model size backend device key-interval views smoothing queue upload-mib upload-seconds "
         "frames pixels job-seconds retention-seconds storage-mib connections",
         "quality flow max-step passes precision edges batch ahead threshold objects audio no-audio quiet verbose",
         "detail help-all",
+        "data names commercial requests-per-minute",
     ),
     "doctor": ("", "json quiet verbose", "help-all"),
     "evaluate": (
@@ -62,6 +70,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "sheet quality model size backend device flow max-step key-interval views smoothing passes precision batch "
         "ahead threshold stride max-pixels json quiet verbose",
         "start end fps crop detail overwrite help-all",
+        "names commercial",
     ),
     "predict": (
         "model size backend device key-interval views smoothing",
@@ -75,6 +84,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "quality flow max-step passes precision edges batch ahead fill-holes min-area grow shrink feather keep drop "
         "background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail at overwrite help-all",
+        "names commercial",
     ),
     "serve": (
         "host port data token-file name model size backend device key-interval views smoothing queue upload-mib "
@@ -82,6 +92,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "root-path forwarded-allow-ips quality flow max-step passes precision edges batch ahead threshold objects "
         "audio no-audio quiet verbose",
         "detail help-all",
+        "names commercial requests-per-minute",
     ),
     "synth": ("cutouts backgrounds size frames count masks seed", "quiet verbose", "overwrite help-all"),
     "train": ("resume dry-run", "quiet verbose", "help-all"),
