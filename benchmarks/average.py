@@ -20,6 +20,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("checkpoints", nargs="+", type=Path, help="networks of the same architecture")
     parser.add_argument("-o", dest="out", type=Path, required=True, help="output file")
+    parser.add_argument("--bias", type=float, default=0.0, help="add this to the logits; below 0 masks take less")
     parser.add_argument("--half", action="store_true", help="store float16, half the size")
     arguments = parser.parse_args()
     networks = [load_checkpoint(path) for path in arguments.checkpoints]
@@ -29,6 +30,7 @@ def main() -> None:
     states = [network.state_dict() for network in networks]
     for name, tensor in mean.state_dict().items():
         tensor.copy_(torch.stack([state[name].double() for state in states]).mean(0))
+    mean.state_dict()["decode_head.linear_saliency_pred.bias"].add_(arguments.bias)
     metadata = {"mean": " and ".join(path.name for path in arguments.checkpoints)}
     save_model(mean, arguments.out, metadata, half=arguments.half)
 

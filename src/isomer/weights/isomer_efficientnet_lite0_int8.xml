@@ -42,7 +42,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="3" name="Constant_51554" type="Const" version="opset1">
+		<layer id="3" name="Constant_51534" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 3" offset="0" size="12" />
 			<output>
 				<port id="0" precision="FP32">
@@ -78,7 +78,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="5" name="Constant_51555" type="Const" version="opset1">
+		<layer id="5" name="Constant_51535" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 3" offset="12" size="12" />
 			<output>
 				<port id="0" precision="FP32">
@@ -446,7 +446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="28" name="Constant_715492" type="Const" version="opset1">
+		<layer id="28" name="Constant_715442" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 16, 1, 1" offset="7040" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -457,7 +457,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="29" name="Convert_715493" type="Convert" version="opset1">
+		<layer id="29" name="Convert_715443" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -476,7 +476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="30" name="Constant_715494" type="Const" version="opset1">
+		<layer id="30" name="Constant_715444" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="8576" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -679,7 +679,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="41" name="Constant_715496" type="Const" version="opset1">
+		<layer id="41" name="Constant_715446" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="10112" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -691,7 +691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="42" name="Convert_715497" type="Convert" version="opset1">
+		<layer id="42" name="Convert_715447" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -712,7 +712,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="43" name="Constant_715498" type="Const" version="opset1">
+		<layer id="43" name="Constant_715448" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="10976" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -880,7 +880,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="54" name="Constant_715500" type="Const" version="opset1">
+		<layer id="54" name="Constant_715450" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 96, 1, 1" offset="11752" size="2304" />
 			<output>
 				<port id="0" precision="I8">
@@ -891,7 +891,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="55" name="Convert_715501" type="Convert" version="opset1">
+		<layer id="55" name="Convert_715451" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -910,7 +910,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="56" name="Constant_715502" type="Const" version="opset1">
+		<layer id="56" name="Constant_715452" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="14056" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1054,7 +1054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="66" name="Constant_715504" type="Const" version="opset1">
+		<layer id="66" name="Constant_715454" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 24, 1, 1" offset="14256" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1065,7 +1065,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="67" name="Convert_715505" type="Convert" version="opset1">
+		<layer id="67" name="Convert_715455" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1084,7 +1084,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="68" name="Constant_715506" type="Const" version="opset1">
+		<layer id="68" name="Constant_715456" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1" offset="17712" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1287,7 +1287,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="79" name="Constant_715508" type="Const" version="opset1">
+		<layer id="79" name="Constant_715458" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 1, 1, 3, 3" offset="20016" size="1296" />
 			<output>
 				<port id="0" precision="I8">
@@ -1299,7 +1299,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="80" name="Convert_715509" type="Convert" version="opset1">
+		<layer id="80" name="Convert_715459" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1320,7 +1320,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="81" name="Constant_715510" type="Const" version="opset1">
+		<layer id="81" name="Constant_715460" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="21312" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1488,7 +1488,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="92" name="Constant_715512" type="Const" version="opset1">
+		<layer id="92" name="Constant_715462" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 144, 1, 1" offset="22464" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1499,7 +1499,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="93" name="Convert_715513" type="Convert" version="opset1">
+		<layer id="93" name="Convert_715463" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1518,7 +1518,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="94" name="Constant_715514" type="Const" version="opset1">
+		<layer id="94" name="Constant_715464" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="25920" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1734,7 +1734,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="110" name="Constant_715516" type="Const" version="opset1">
+		<layer id="110" name="Constant_715466" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 24, 1, 1" offset="26128" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1745,7 +1745,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Convert_715517" type="Convert" version="opset1">
+		<layer id="111" name="Convert_715467" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1764,7 +1764,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="Constant_715518" type="Const" version="opset1">
+		<layer id="112" name="Constant_715468" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1" offset="29584" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1967,7 +1967,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="123" name="Constant_715520" type="Const" version="opset1">
+		<layer id="123" name="Constant_715470" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 1, 1, 5, 5" offset="31888" size="3600" />
 			<output>
 				<port id="0" precision="I8">
@@ -1979,7 +1979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="124" name="Convert_715521" type="Convert" version="opset1">
+		<layer id="124" name="Convert_715471" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2000,7 +2000,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_715522" type="Const" version="opset1">
+		<layer id="125" name="Constant_715472" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="35488" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2168,7 +2168,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="136" name="Constant_715524" type="Const" version="opset1">
+		<layer id="136" name="Constant_715474" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 144, 1, 1" offset="36640" size="5760" />
 			<output>
 				<port id="0" precision="I8">
@@ -2179,7 +2179,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="137" name="Convert_715525" type="Convert" version="opset1">
+		<layer id="137" name="Convert_715475" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2198,7 +2198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="138" name="Constant_715526" type="Const" version="opset1">
+		<layer id="138" name="Constant_715476" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="42400" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2342,7 +2342,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="148" name="Constant_715528" type="Const" version="opset1">
+		<layer id="148" name="Constant_715478" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 40, 1, 1" offset="42728" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -2353,7 +2353,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="149" name="Convert_715529" type="Convert" version="opset1">
+		<layer id="149" name="Convert_715479" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2372,7 +2372,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="150" name="Constant_715530" type="Const" version="opset1">
+		<layer id="150" name="Constant_715480" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1" offset="52328" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2575,7 +2575,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="161" name="Constant_715532" type="Const" version="opset1">
+		<layer id="161" name="Constant_715482" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 1, 1, 5, 5" offset="56168" size="6000" />
 			<output>
 				<port id="0" precision="I8">
@@ -2587,7 +2587,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="Convert_715533" type="Convert" version="opset1">
+		<layer id="162" name="Convert_715483" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2608,7 +2608,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="163" name="Constant_715534" type="Const" version="opset1">
+		<layer id="163" name="Constant_715484" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="62168" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2776,7 +2776,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="174" name="Constant_715536" type="Const" version="opset1">
+		<layer id="174" name="Constant_715486" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 240, 1, 1" offset="64088" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -2787,7 +2787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="175" name="Convert_715537" type="Convert" version="opset1">
+		<layer id="175" name="Convert_715487" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2806,7 +2806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="176" name="Constant_715538" type="Const" version="opset1">
+		<layer id="176" name="Constant_715488" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="73688" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3022,7 +3022,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="192" name="Constant_715540" type="Const" version="opset1">
+		<layer id="192" name="Constant_715490" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 40, 1, 1" offset="74024" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -3033,7 +3033,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="193" name="Convert_715541" type="Convert" version="opset1">
+		<layer id="193" name="Convert_715491" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3052,7 +3052,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="194" name="Constant_715542" type="Const" version="opset1">
+		<layer id="194" name="Constant_715492" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1" offset="83624" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3255,7 +3255,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="205" name="Constant_715544" type="Const" version="opset1">
+		<layer id="205" name="Constant_715494" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 1, 1, 3, 3" offset="87464" size="2160" />
 			<output>
 				<port id="0" precision="I8">
@@ -3267,7 +3267,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="206" name="Convert_715545" type="Convert" version="opset1">
+		<layer id="206" name="Convert_715495" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3288,7 +3288,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="207" name="Constant_715546" type="Const" version="opset1">
+		<layer id="207" name="Constant_715496" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="89624" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3456,7 +3456,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="218" name="Constant_715548" type="Const" version="opset1">
+		<layer id="218" name="Constant_715498" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 240, 1, 1" offset="91544" size="19200" />
 			<output>
 				<port id="0" precision="I8">
@@ -3467,7 +3467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="219" name="Convert_715549" type="Convert" version="opset1">
+		<layer id="219" name="Convert_715499" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3486,7 +3486,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="220" name="Constant_715550" type="Const" version="opset1">
+		<layer id="220" name="Constant_715500" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="110744" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3630,7 +3630,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="230" name="Constant_715552" type="Const" version="opset1">
+		<layer id="230" name="Constant_715502" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 80, 1, 1" offset="111392" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -3641,7 +3641,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="231" name="Convert_715553" type="Convert" version="opset1">
+		<layer id="231" name="Convert_715503" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3660,7 +3660,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="232" name="Constant_715554" type="Const" version="opset1">
+		<layer id="232" name="Constant_715504" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="149792" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3863,7 +3863,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="243" name="Constant_715556" type="Const" version="opset1">
+		<layer id="243" name="Constant_715506" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="157472" size="4320" />
 			<output>
 				<port id="0" precision="I8">
@@ -3875,7 +3875,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="244" name="Convert_715557" type="Convert" version="opset1">
+		<layer id="244" name="Convert_715507" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3896,7 +3896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="245" name="Constant_715558" type="Const" version="opset1">
+		<layer id="245" name="Constant_715508" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="161792" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4064,7 +4064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="256" name="Constant_715560" type="Const" version="opset1">
+		<layer id="256" name="Constant_715510" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 480, 1, 1" offset="165632" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -4075,7 +4075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="257" name="Convert_715561" type="Convert" version="opset1">
+		<layer id="257" name="Convert_715511" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4094,7 +4094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="258" name="Constant_715562" type="Const" version="opset1">
+		<layer id="258" name="Constant_715512" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="204032" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4310,7 +4310,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="274" name="Constant_715564" type="Const" version="opset1">
+		<layer id="274" name="Constant_715514" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 80, 1, 1" offset="204688" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -4321,7 +4321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="275" name="Convert_715565" type="Convert" version="opset1">
+		<layer id="275" name="Convert_715515" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4340,7 +4340,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="276" name="Constant_715566" type="Const" version="opset1">
+		<layer id="276" name="Constant_715516" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="243088" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4543,7 +4543,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="287" name="Constant_715568" type="Const" version="opset1">
+		<layer id="287" name="Constant_715518" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="250768" size="4320" />
 			<output>
 				<port id="0" precision="I8">
@@ -4555,7 +4555,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="288" name="Convert_715569" type="Convert" version="opset1">
+		<layer id="288" name="Convert_715519" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4576,7 +4576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="289" name="Constant_715570" type="Const" version="opset1">
+		<layer id="289" name="Constant_715520" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="255088" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4704,7 +4704,7 @@
 			</output>
 		</layer>
 		<layer id="296" name="__module.network.backbone_x.blocks.7/aten::relu6/Clamp_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="258928" size="4" />
+			<data element_type="f32" shape="" offset="11748" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4716,7 +4716,7 @@
 			</output>
 		</layer>
 		<layer id="298" name="__module.network.backbone_x.blocks.7/aten::relu6/Clamp_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="258928" size="4" />
+			<data element_type="f32" shape="" offset="11748" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4744,8 +4744,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="300" name="Constant_715572" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 480, 1, 1" offset="258932" size="38400" />
+		<layer id="300" name="Constant_715522" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 480, 1, 1" offset="258928" size="38400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -4755,7 +4755,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="301" name="Convert_715573" type="Convert" version="opset1">
+		<layer id="301" name="Convert_715523" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4774,8 +4774,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="302" name="Constant_715574" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="297332" size="320" />
+		<layer id="302" name="Constant_715524" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="297328" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -4836,7 +4836,7 @@
 			</output>
 		</layer>
 		<layer id="305" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="297652" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="297648" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4872,25 +4872,25 @@
 			</output>
 		</layer>
 		<layer id="307" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297972" size="4" />
+			<data element_type="f32" shape="" offset="297968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="308" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297976" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="309" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="297972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="309" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="297968" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="310" name="__module.network.backbone_x.blocks.7.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297976" size="4" />
+			<data element_type="f32" shape="" offset="297972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4944,25 +4944,25 @@
 			</output>
 		</layer>
 		<layer id="313" name="__module.network.backbone_x.blocks.7/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297980" size="4" />
+			<data element_type="f32" shape="" offset="297976" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="314" name="__module.network.backbone_x.blocks.7/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297984" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="315" name="__module.network.backbone_x.blocks.7/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="297980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="315" name="__module.network.backbone_x.blocks.7/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="297976" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="316" name="__module.network.backbone_x.blocks.7/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="297984" size="4" />
+			<data element_type="f32" shape="" offset="297980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -4990,8 +4990,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="318" name="Constant_715576" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 80, 1, 1" offset="297988" size="38400" />
+		<layer id="318" name="Constant_715526" type="Const" version="opset1">
+			<data element_type="i8" shape="480, 80, 1, 1" offset="297984" size="38400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>480</dim>
@@ -5001,7 +5001,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Convert_715577" type="Convert" version="opset1">
+		<layer id="319" name="Convert_715527" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5020,8 +5020,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Constant_715578" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1" offset="336388" size="1920" />
+		<layer id="320" name="Constant_715528" type="Const" version="opset1">
+			<data element_type="f32" shape="480, 1, 1, 1" offset="336384" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>480</dim>
@@ -5082,7 +5082,7 @@
 			</output>
 		</layer>
 		<layer id="323" name="__module.network.backbone_x.blocks.8.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="338308" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="338304" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5137,7 +5137,7 @@
 			</output>
 		</layer>
 		<layer id="326" name="__module.network.backbone_x.blocks.8/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="340228" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="340224" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5148,7 +5148,7 @@
 			</output>
 		</layer>
 		<layer id="327" name="__module.network.backbone_x.blocks.8/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="342148" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="342144" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5159,7 +5159,7 @@
 			</output>
 		</layer>
 		<layer id="328" name="__module.network.backbone_x.blocks.8/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="340228" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="340224" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5170,7 +5170,7 @@
 			</output>
 		</layer>
 		<layer id="329" name="__module.network.backbone_x.blocks.8/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="342148" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="342144" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5223,8 +5223,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="331" name="Constant_715580" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="344068" size="12000" />
+		<layer id="331" name="Constant_715530" type="Const" version="opset1">
+			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="344064" size="12000" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>480</dim>
@@ -5235,7 +5235,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="332" name="Convert_715581" type="Convert" version="opset1">
+		<layer id="332" name="Convert_715531" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5256,8 +5256,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="333" name="Constant_715582" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="356068" size="1920" />
+		<layer id="333" name="Constant_715532" type="Const" version="opset1">
+			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="356064" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>480</dim>
@@ -5323,7 +5323,7 @@
 			</output>
 		</layer>
 		<layer id="336" name="__module.network.backbone_x.blocks.8.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="357988" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="357984" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5424,8 +5424,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="344" name="Constant_715584" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 480, 1, 1" offset="359908" size="53760" />
+		<layer id="344" name="Constant_715534" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 480, 1, 1" offset="359904" size="53760" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -5435,7 +5435,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="345" name="Convert_715585" type="Convert" version="opset1">
+		<layer id="345" name="Convert_715535" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5454,8 +5454,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="346" name="Constant_715586" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="413668" size="448" />
+		<layer id="346" name="Constant_715536" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="413664" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -5516,7 +5516,7 @@
 			</output>
 		</layer>
 		<layer id="349" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="414116" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="414112" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5552,25 +5552,25 @@
 			</output>
 		</layer>
 		<layer id="351" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="414564" size="4" />
+			<data element_type="f32" shape="" offset="414560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="352" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="414568" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="353" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="414564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="353" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="414560" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="354" name="__module.network.backbone_x.blocks.8.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="414568" size="4" />
+			<data element_type="f32" shape="" offset="414564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -5598,8 +5598,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="356" name="Constant_715588" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="414572" size="75264" />
+		<layer id="356" name="Constant_715538" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 112, 1, 1" offset="414568" size="75264" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -5609,7 +5609,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="357" name="Convert_715589" type="Convert" version="opset1">
+		<layer id="357" name="Convert_715539" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5628,8 +5628,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="358" name="Constant_715590" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="489836" size="2688" />
+		<layer id="358" name="Constant_715540" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1" offset="489832" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -5690,7 +5690,7 @@
 			</output>
 		</layer>
 		<layer id="361" name="__module.network.backbone_x.blocks.9.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="492524" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="492520" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5745,7 +5745,7 @@
 			</output>
 		</layer>
 		<layer id="364" name="__module.network.backbone_x.blocks.9/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="495212" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="495208" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5756,7 +5756,7 @@
 			</output>
 		</layer>
 		<layer id="365" name="__module.network.backbone_x.blocks.9/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="497900" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="497896" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5767,7 +5767,7 @@
 			</output>
 		</layer>
 		<layer id="366" name="__module.network.backbone_x.blocks.9/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="495212" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="495208" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5778,7 +5778,7 @@
 			</output>
 		</layer>
 		<layer id="367" name="__module.network.backbone_x.blocks.9/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="497900" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="497896" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5831,8 +5831,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="369" name="Constant_715592" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="500588" size="16800" />
+		<layer id="369" name="Constant_715542" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="500584" size="16800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -5843,7 +5843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="370" name="Convert_715593" type="Convert" version="opset1">
+		<layer id="370" name="Convert_715543" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5864,8 +5864,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="371" name="Constant_715594" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="517388" size="2688" />
+		<layer id="371" name="Constant_715544" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="517384" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -5931,7 +5931,7 @@
 			</output>
 		</layer>
 		<layer id="374" name="__module.network.backbone_x.blocks.9.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="520076" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="520072" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6032,8 +6032,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="382" name="Constant_715596" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 672, 1, 1" offset="522764" size="75264" />
+		<layer id="382" name="Constant_715546" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 672, 1, 1" offset="522760" size="75264" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -6043,7 +6043,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="383" name="Convert_715597" type="Convert" version="opset1">
+		<layer id="383" name="Convert_715547" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6062,8 +6062,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="384" name="Constant_715598" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="598028" size="448" />
+		<layer id="384" name="Constant_715548" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="598024" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -6124,7 +6124,7 @@
 			</output>
 		</layer>
 		<layer id="387" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="598476" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="598472" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6160,25 +6160,25 @@
 			</output>
 		</layer>
 		<layer id="389" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598924" size="4" />
+			<data element_type="f32" shape="" offset="598920" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="390" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598928" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="391" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="598924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="391" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="598920" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="392" name="__module.network.backbone_x.blocks.9.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598928" size="4" />
+			<data element_type="f32" shape="" offset="598924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6232,25 +6232,25 @@
 			</output>
 		</layer>
 		<layer id="395" name="__module.network.backbone_x.blocks.9/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598932" size="4" />
+			<data element_type="f32" shape="" offset="598928" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="396" name="__module.network.backbone_x.blocks.9/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598936" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="397" name="__module.network.backbone_x.blocks.9/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="598932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="397" name="__module.network.backbone_x.blocks.9/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="598928" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="398" name="__module.network.backbone_x.blocks.9/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="598936" size="4" />
+			<data element_type="f32" shape="" offset="598932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6278,8 +6278,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="400" name="Constant_715600" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="598940" size="75264" />
+		<layer id="400" name="Constant_715550" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 112, 1, 1" offset="598936" size="75264" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -6289,7 +6289,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="401" name="Convert_715601" type="Convert" version="opset1">
+		<layer id="401" name="Convert_715551" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6308,8 +6308,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="402" name="Constant_715602" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="674204" size="2688" />
+		<layer id="402" name="Constant_715552" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1" offset="674200" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -6370,7 +6370,7 @@
 			</output>
 		</layer>
 		<layer id="405" name="__module.network.backbone_x.blocks.10.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="676892" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="676888" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6425,7 +6425,7 @@
 			</output>
 		</layer>
 		<layer id="408" name="__module.network.backbone_x.blocks.10/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="679580" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="679576" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6436,7 +6436,7 @@
 			</output>
 		</layer>
 		<layer id="409" name="__module.network.backbone_x.blocks.10/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="682268" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="682264" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6447,7 +6447,7 @@
 			</output>
 		</layer>
 		<layer id="410" name="__module.network.backbone_x.blocks.10/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="679580" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="679576" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6458,7 +6458,7 @@
 			</output>
 		</layer>
 		<layer id="411" name="__module.network.backbone_x.blocks.10/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="682268" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="682264" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6511,8 +6511,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="413" name="Constant_715604" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="684956" size="16800" />
+		<layer id="413" name="Constant_715554" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="684952" size="16800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -6523,7 +6523,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="414" name="Convert_715605" type="Convert" version="opset1">
+		<layer id="414" name="Convert_715555" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6544,8 +6544,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="415" name="Constant_715606" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="701756" size="2688" />
+		<layer id="415" name="Constant_715556" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="701752" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -6611,7 +6611,7 @@
 			</output>
 		</layer>
 		<layer id="418" name="__module.network.backbone_x.blocks.10.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="704444" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="704440" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6712,8 +6712,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="426" name="Constant_715608" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 672, 1, 1" offset="707132" size="75264" />
+		<layer id="426" name="Constant_715558" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 672, 1, 1" offset="707128" size="75264" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -6723,7 +6723,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="427" name="Convert_715609" type="Convert" version="opset1">
+		<layer id="427" name="Convert_715559" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6742,8 +6742,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="428" name="Constant_715610" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="782396" size="448" />
+		<layer id="428" name="Constant_715560" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="782392" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -6804,7 +6804,7 @@
 			</output>
 		</layer>
 		<layer id="431" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="782844" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="782840" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6840,25 +6840,25 @@
 			</output>
 		</layer>
 		<layer id="433" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783292" size="4" />
+			<data element_type="f32" shape="" offset="783288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="434" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783296" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="435" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="783292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="435" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="783288" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="436" name="__module.network.backbone_x.blocks.10.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783296" size="4" />
+			<data element_type="f32" shape="" offset="783292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6912,25 +6912,25 @@
 			</output>
 		</layer>
 		<layer id="439" name="__module.network.backbone_x.blocks.10/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783300" size="4" />
+			<data element_type="f32" shape="" offset="783296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="440" name="__module.network.backbone_x.blocks.10/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783304" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="441" name="__module.network.backbone_x.blocks.10/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="783300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="441" name="__module.network.backbone_x.blocks.10/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="783296" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="442" name="__module.network.backbone_x.blocks.10/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783304" size="4" />
+			<data element_type="f32" shape="" offset="783300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -6958,8 +6958,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="444" name="Constant_715612" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 112, 1, 1" offset="783308" size="75264" />
+		<layer id="444" name="Constant_715562" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 112, 1, 1" offset="783304" size="75264" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -6969,7 +6969,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Convert_715613" type="Convert" version="opset1">
+		<layer id="445" name="Convert_715563" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6988,8 +6988,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="Constant_715614" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1" offset="858572" size="2688" />
+		<layer id="446" name="Constant_715564" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1" offset="858568" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -7050,7 +7050,7 @@
 			</output>
 		</layer>
 		<layer id="449" name="__module.network.backbone_x.blocks.11.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="861260" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="861256" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7105,7 +7105,7 @@
 			</output>
 		</layer>
 		<layer id="452" name="__module.network.backbone_x.blocks.11/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="863948" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="863944" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7116,7 +7116,7 @@
 			</output>
 		</layer>
 		<layer id="453" name="__module.network.backbone_x.blocks.11/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="866636" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="866632" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7127,7 +7127,7 @@
 			</output>
 		</layer>
 		<layer id="454" name="__module.network.backbone_x.blocks.11/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="863948" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="863944" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7138,7 +7138,7 @@
 			</output>
 		</layer>
 		<layer id="455" name="__module.network.backbone_x.blocks.11/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="866636" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="866632" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7191,8 +7191,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="457" name="Constant_715616" type="Const" version="opset1">
-			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="869324" size="16800" />
+		<layer id="457" name="Constant_715566" type="Const" version="opset1">
+			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="869320" size="16800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>672</dim>
@@ -7203,7 +7203,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="458" name="Convert_715617" type="Convert" version="opset1">
+		<layer id="458" name="Convert_715567" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7224,8 +7224,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="459" name="Constant_715618" type="Const" version="opset1">
-			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="886124" size="2688" />
+		<layer id="459" name="Constant_715568" type="Const" version="opset1">
+			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="886120" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>672</dim>
@@ -7291,7 +7291,7 @@
 			</output>
 		</layer>
 		<layer id="462" name="__module.network.backbone_x.blocks.11.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 672, 1, 1" offset="888812" size="2688" />
+			<data element_type="f32" shape="1, 672, 1, 1" offset="888808" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7392,8 +7392,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="470" name="Constant_715620" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 672, 1, 1" offset="891500" size="129024" />
+		<layer id="470" name="Constant_715570" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 672, 1, 1" offset="891496" size="129024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -7403,7 +7403,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="471" name="Convert_715621" type="Convert" version="opset1">
+		<layer id="471" name="Convert_715571" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7422,8 +7422,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="472" name="Constant_715622" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="1020524" size="768" />
+		<layer id="472" name="Constant_715572" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="1020520" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -7484,7 +7484,7 @@
 			</output>
 		</layer>
 		<layer id="475" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="1021292" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="1021288" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7520,25 +7520,25 @@
 			</output>
 		</layer>
 		<layer id="477" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1022060" size="4" />
+			<data element_type="f32" shape="" offset="1022056" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="478" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1022064" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="479" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="1022060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="479" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1022056" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="480" name="__module.network.backbone_x.blocks.11.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1022064" size="4" />
+			<data element_type="f32" shape="" offset="1022060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -7566,8 +7566,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="482" name="Constant_715624" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="1022068" size="221184" />
+		<layer id="482" name="Constant_715574" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 192, 1, 1" offset="1022064" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -7577,7 +7577,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="483" name="Convert_715625" type="Convert" version="opset1">
+		<layer id="483" name="Convert_715575" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7596,8 +7596,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="484" name="Constant_715626" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="1243252" size="4608" />
+		<layer id="484" name="Constant_715576" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1" offset="1243248" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -7658,7 +7658,7 @@
 			</output>
 		</layer>
 		<layer id="487" name="__module.network.backbone_x.blocks.12.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1247860" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1247856" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7713,7 +7713,7 @@
 			</output>
 		</layer>
 		<layer id="490" name="__module.network.backbone_x.blocks.12/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1252468" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1252464" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7724,7 +7724,7 @@
 			</output>
 		</layer>
 		<layer id="491" name="__module.network.backbone_x.blocks.12/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1257076" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1257072" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7735,7 +7735,7 @@
 			</output>
 		</layer>
 		<layer id="492" name="__module.network.backbone_x.blocks.12/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1252468" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1252464" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7746,7 +7746,7 @@
 			</output>
 		</layer>
 		<layer id="493" name="__module.network.backbone_x.blocks.12/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1257076" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1257072" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7799,8 +7799,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="495" name="Constant_715628" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1261684" size="28800" />
+		<layer id="495" name="Constant_715578" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1261680" size="28800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -7811,7 +7811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="496" name="Convert_715629" type="Convert" version="opset1">
+		<layer id="496" name="Convert_715579" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7832,8 +7832,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="497" name="Constant_715630" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1290484" size="4608" />
+		<layer id="497" name="Constant_715580" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1290480" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -7899,7 +7899,7 @@
 			</output>
 		</layer>
 		<layer id="500" name="__module.network.backbone_x.blocks.12.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1295092" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1295088" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8000,8 +8000,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="508" name="Constant_715632" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1152, 1, 1" offset="1299700" size="221184" />
+		<layer id="508" name="Constant_715582" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1152, 1, 1" offset="1299696" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -8011,7 +8011,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="Convert_715633" type="Convert" version="opset1">
+		<layer id="509" name="Convert_715583" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8030,8 +8030,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="510" name="Constant_715634" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="1520884" size="768" />
+		<layer id="510" name="Constant_715584" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="1520880" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -8092,7 +8092,7 @@
 			</output>
 		</layer>
 		<layer id="513" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="1521652" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="1521648" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8128,25 +8128,25 @@
 			</output>
 		</layer>
 		<layer id="515" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522420" size="4" />
+			<data element_type="f32" shape="" offset="1522416" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="516" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522424" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="517" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="1522420" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="517" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1522416" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="518" name="__module.network.backbone_x.blocks.12.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522424" size="4" />
+			<data element_type="f32" shape="" offset="1522420" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8200,25 +8200,25 @@
 			</output>
 		</layer>
 		<layer id="521" name="__module.network.backbone_x.blocks.12/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522428" size="4" />
+			<data element_type="f32" shape="" offset="1522424" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="522" name="__module.network.backbone_x.blocks.12/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522432" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="523" name="__module.network.backbone_x.blocks.12/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="1522428" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="523" name="__module.network.backbone_x.blocks.12/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1522424" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="524" name="__module.network.backbone_x.blocks.12/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1522432" size="4" />
+			<data element_type="f32" shape="" offset="1522428" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8246,8 +8246,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="526" name="Constant_715636" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="1522436" size="221184" />
+		<layer id="526" name="Constant_715586" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 192, 1, 1" offset="1522432" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -8257,7 +8257,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="527" name="Convert_715637" type="Convert" version="opset1">
+		<layer id="527" name="Convert_715587" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8276,8 +8276,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="528" name="Constant_715638" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="1743620" size="4608" />
+		<layer id="528" name="Constant_715588" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1" offset="1743616" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -8338,7 +8338,7 @@
 			</output>
 		</layer>
 		<layer id="531" name="__module.network.backbone_x.blocks.13.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1748228" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1748224" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8393,7 +8393,7 @@
 			</output>
 		</layer>
 		<layer id="534" name="__module.network.backbone_x.blocks.13/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1752836" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1752832" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8404,7 +8404,7 @@
 			</output>
 		</layer>
 		<layer id="535" name="__module.network.backbone_x.blocks.13/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1757444" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1757440" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8415,7 +8415,7 @@
 			</output>
 		</layer>
 		<layer id="536" name="__module.network.backbone_x.blocks.13/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1752836" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1752832" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8426,7 +8426,7 @@
 			</output>
 		</layer>
 		<layer id="537" name="__module.network.backbone_x.blocks.13/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1757444" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1757440" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8479,8 +8479,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="539" name="Constant_715640" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1762052" size="28800" />
+		<layer id="539" name="Constant_715590" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1762048" size="28800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -8491,7 +8491,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="540" name="Convert_715641" type="Convert" version="opset1">
+		<layer id="540" name="Convert_715591" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8512,8 +8512,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="541" name="Constant_715642" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1790852" size="4608" />
+		<layer id="541" name="Constant_715592" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1790848" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -8579,7 +8579,7 @@
 			</output>
 		</layer>
 		<layer id="544" name="__module.network.backbone_x.blocks.13.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="1795460" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="1795456" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8680,8 +8680,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="552" name="Constant_715644" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1152, 1, 1" offset="1800068" size="221184" />
+		<layer id="552" name="Constant_715594" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1152, 1, 1" offset="1800064" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -8691,7 +8691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="553" name="Convert_715645" type="Convert" version="opset1">
+		<layer id="553" name="Convert_715595" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8710,8 +8710,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="554" name="Constant_715646" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="2021252" size="768" />
+		<layer id="554" name="Constant_715596" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="2021248" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -8772,7 +8772,7 @@
 			</output>
 		</layer>
 		<layer id="557" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="2022020" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="2022016" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8808,25 +8808,25 @@
 			</output>
 		</layer>
 		<layer id="559" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022788" size="4" />
+			<data element_type="f32" shape="" offset="2022784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="560" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022792" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="561" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2022788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="561" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="2022784" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="562" name="__module.network.backbone_x.blocks.13.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022792" size="4" />
+			<data element_type="f32" shape="" offset="2022788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8880,25 +8880,25 @@
 			</output>
 		</layer>
 		<layer id="565" name="__module.network.backbone_x.blocks.13/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022796" size="4" />
+			<data element_type="f32" shape="" offset="2022792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="566" name="__module.network.backbone_x.blocks.13/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022800" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="567" name="__module.network.backbone_x.blocks.13/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2022796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="567" name="__module.network.backbone_x.blocks.13/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="2022792" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="568" name="__module.network.backbone_x.blocks.13/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2022800" size="4" />
+			<data element_type="f32" shape="" offset="2022796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -8926,8 +8926,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="570" name="Constant_715648" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="2022804" size="221184" />
+		<layer id="570" name="Constant_715598" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 192, 1, 1" offset="2022800" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -8937,7 +8937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="571" name="Convert_715649" type="Convert" version="opset1">
+		<layer id="571" name="Convert_715599" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8956,8 +8956,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="572" name="Constant_715650" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="2243988" size="4608" />
+		<layer id="572" name="Constant_715600" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1" offset="2243984" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -9018,7 +9018,7 @@
 			</output>
 		</layer>
 		<layer id="575" name="__module.network.backbone_x.blocks.14.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2248596" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2248592" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9073,7 +9073,7 @@
 			</output>
 		</layer>
 		<layer id="578" name="__module.network.backbone_x.blocks.14/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2253204" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2253200" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9084,7 +9084,7 @@
 			</output>
 		</layer>
 		<layer id="579" name="__module.network.backbone_x.blocks.14/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2257812" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2257808" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9095,7 +9095,7 @@
 			</output>
 		</layer>
 		<layer id="580" name="__module.network.backbone_x.blocks.14/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2253204" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2253200" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9106,7 +9106,7 @@
 			</output>
 		</layer>
 		<layer id="581" name="__module.network.backbone_x.blocks.14/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2257812" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2257808" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9159,8 +9159,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="583" name="Constant_715652" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="2262420" size="28800" />
+		<layer id="583" name="Constant_715602" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="2262416" size="28800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -9171,7 +9171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="584" name="Convert_715653" type="Convert" version="opset1">
+		<layer id="584" name="Convert_715603" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9192,8 +9192,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="585" name="Constant_715654" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2291220" size="4608" />
+		<layer id="585" name="Constant_715604" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2291216" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -9259,7 +9259,7 @@
 			</output>
 		</layer>
 		<layer id="588" name="__module.network.backbone_x.blocks.14.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2295828" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2295824" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9360,8 +9360,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="596" name="Constant_715656" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1152, 1, 1" offset="2300436" size="221184" />
+		<layer id="596" name="Constant_715606" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1152, 1, 1" offset="2300432" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -9371,7 +9371,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="597" name="Convert_715657" type="Convert" version="opset1">
+		<layer id="597" name="Convert_715607" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9390,8 +9390,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="598" name="Constant_715658" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="2521620" size="768" />
+		<layer id="598" name="Constant_715608" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="2521616" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -9452,7 +9452,7 @@
 			</output>
 		</layer>
 		<layer id="601" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="2522388" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="2522384" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9488,25 +9488,25 @@
 			</output>
 		</layer>
 		<layer id="603" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523156" size="4" />
+			<data element_type="f32" shape="" offset="2523152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="604" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523160" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="605" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2523156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="605" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="2523152" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="606" name="__module.network.backbone_x.blocks.14.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523160" size="4" />
+			<data element_type="f32" shape="" offset="2523156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -9560,25 +9560,25 @@
 			</output>
 		</layer>
 		<layer id="609" name="__module.network.backbone_x.blocks.14/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523164" size="4" />
+			<data element_type="f32" shape="" offset="2523160" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="610" name="__module.network.backbone_x.blocks.14/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523168" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="611" name="__module.network.backbone_x.blocks.14/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2523164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="611" name="__module.network.backbone_x.blocks.14/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="2523160" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="612" name="__module.network.backbone_x.blocks.14/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="2523168" size="4" />
+			<data element_type="f32" shape="" offset="2523164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -9606,8 +9606,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="614" name="Constant_715660" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 192, 1, 1" offset="2523172" size="221184" />
+		<layer id="614" name="Constant_715610" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 192, 1, 1" offset="2523168" size="221184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -9617,7 +9617,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="615" name="Convert_715661" type="Convert" version="opset1">
+		<layer id="615" name="Convert_715611" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9636,8 +9636,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="Constant_715662" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1" offset="2744356" size="4608" />
+		<layer id="616" name="Constant_715612" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1" offset="2744352" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -9698,7 +9698,7 @@
 			</output>
 		</layer>
 		<layer id="619" name="__module.network.backbone_x.blocks.15.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2748964" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2748960" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9753,7 +9753,7 @@
 			</output>
 		</layer>
 		<layer id="622" name="__module.network.backbone_x.blocks.15/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2753572" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2753568" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9764,7 +9764,7 @@
 			</output>
 		</layer>
 		<layer id="623" name="__module.network.backbone_x.blocks.15/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2758180" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2758176" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9775,7 +9775,7 @@
 			</output>
 		</layer>
 		<layer id="624" name="__module.network.backbone_x.blocks.15/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2753572" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2753568" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9786,7 +9786,7 @@
 			</output>
 		</layer>
 		<layer id="625" name="__module.network.backbone_x.blocks.15/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2758180" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2758176" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9839,8 +9839,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="627" name="Constant_715664" type="Const" version="opset1">
-			<data element_type="i8" shape="1152, 1, 1, 3, 3" offset="2762788" size="10368" />
+		<layer id="627" name="Constant_715614" type="Const" version="opset1">
+			<data element_type="i8" shape="1152, 1, 1, 3, 3" offset="2762784" size="10368" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1152</dim>
@@ -9851,7 +9851,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="628" name="Convert_715665" type="Convert" version="opset1">
+		<layer id="628" name="Convert_715615" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9872,8 +9872,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="629" name="Constant_715666" type="Const" version="opset1">
-			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2773156" size="4608" />
+		<layer id="629" name="Constant_715616" type="Const" version="opset1">
+			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2773152" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1152</dim>
@@ -9939,7 +9939,7 @@
 			</output>
 		</layer>
 		<layer id="632" name="__module.network.backbone_x.blocks.15.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1152, 1, 1" offset="2777764" size="4608" />
+			<data element_type="f32" shape="1, 1152, 1, 1" offset="2777760" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10040,8 +10040,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="640" name="Constant_715668" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 1152, 1, 1" offset="2782372" size="368640" />
+		<layer id="640" name="Constant_715618" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 1152, 1, 1" offset="2782368" size="368640" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -10051,7 +10051,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="641" name="Convert_715669" type="Convert" version="opset1">
+		<layer id="641" name="Convert_715619" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10070,8 +10070,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="642" name="Constant_715670" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1, 1, 1" offset="3151012" size="1280" />
+		<layer id="642" name="Constant_715620" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1, 1, 1" offset="3151008" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -10132,7 +10132,7 @@
 			</output>
 		</layer>
 		<layer id="645" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="3152292" size="1280" />
+			<data element_type="f32" shape="1, 320, 1, 1" offset="3152288" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10168,25 +10168,25 @@
 			</output>
 		</layer>
 		<layer id="647" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153572" size="4" />
+			<data element_type="f32" shape="" offset="3153568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="648" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153576" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="649" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3153572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="649" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3153568" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="650" name="__module.network.backbone_x.blocks.15.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153576" size="4" />
+			<data element_type="f32" shape="" offset="3153572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10233,7 +10233,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="653" name="Constant_51556" type="Const" version="opset1">
+		<layer id="653" name="Constant_51536" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 3" offset="0" size="12" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10269,7 +10269,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="655" name="Constant_51557" type="Const" version="opset1">
+		<layer id="655" name="Constant_51537" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 3" offset="12" size="12" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10591,25 +10591,25 @@
 			</output>
 		</layer>
 		<layer id="673" name="__module.network.backbone_y.blocks.0.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153580" size="4" />
+			<data element_type="f32" shape="" offset="3153576" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="674" name="__module.network.backbone_y.blocks.0.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153584" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="675" name="__module.network.backbone_y.blocks.0.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3153580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="675" name="__module.network.backbone_y.blocks.0.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3153576" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="676" name="__module.network.backbone_y.blocks.0.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153584" size="4" />
+			<data element_type="f32" shape="" offset="3153580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10637,8 +10637,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="678" name="Constant_715672" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 16, 1, 1" offset="3153588" size="1024" />
+		<layer id="678" name="Constant_715622" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 16, 1, 1" offset="3153584" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -10648,7 +10648,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Convert_715673" type="Convert" version="opset1">
+		<layer id="679" name="Convert_715623" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10667,8 +10667,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="680" name="Constant_715674" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="3154612" size="256" />
+		<layer id="680" name="Constant_715624" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="3154608" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -10729,7 +10729,7 @@
 			</output>
 		</layer>
 		<layer id="683" name="__module.network.backbone_y.blocks.1.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3154868" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3154864" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10784,7 +10784,7 @@
 			</output>
 		</layer>
 		<layer id="686" name="__module.network.backbone_y.blocks.1/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3155124" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3155120" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10795,7 +10795,7 @@
 			</output>
 		</layer>
 		<layer id="687" name="__module.network.backbone_y.blocks.1/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3155380" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3155376" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10806,7 +10806,7 @@
 			</output>
 		</layer>
 		<layer id="688" name="__module.network.backbone_y.blocks.1/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3155124" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3155120" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10817,7 +10817,7 @@
 			</output>
 		</layer>
 		<layer id="689" name="__module.network.backbone_y.blocks.1/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3155380" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3155376" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10870,8 +10870,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="691" name="Constant_715676" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 1, 1, 3, 3" offset="3155636" size="576" />
+		<layer id="691" name="Constant_715626" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 1, 1, 3, 3" offset="3155632" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -10882,7 +10882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="692" name="Convert_715677" type="Convert" version="opset1">
+		<layer id="692" name="Convert_715627" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10903,8 +10903,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Constant_715678" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="3156212" size="256" />
+		<layer id="693" name="Constant_715628" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="3156208" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -10970,7 +10970,7 @@
 			</output>
 		</layer>
 		<layer id="696" name="__module.network.backbone_y.blocks.1.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="3156468" size="256" />
+			<data element_type="f32" shape="1, 64, 1, 1" offset="3156464" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11071,8 +11071,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="704" name="Constant_715680" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 64, 1, 1" offset="3156724" size="1536" />
+		<layer id="704" name="Constant_715630" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 64, 1, 1" offset="3156720" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -11082,7 +11082,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="705" name="Convert_715681" type="Convert" version="opset1">
+		<layer id="705" name="Convert_715631" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11101,8 +11101,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="706" name="Constant_715682" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="3158260" size="96" />
+		<layer id="706" name="Constant_715632" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="3158256" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -11163,7 +11163,7 @@
 			</output>
 		</layer>
 		<layer id="709" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="3158356" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="3158352" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11199,25 +11199,25 @@
 			</output>
 		</layer>
 		<layer id="711" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3158452" size="4" />
+			<data element_type="f32" shape="" offset="3158448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="712" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3158456" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="713" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3158452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="713" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3158448" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="714" name="__module.network.backbone_y.blocks.1.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3158456" size="4" />
+			<data element_type="f32" shape="" offset="3158452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11245,8 +11245,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="716" name="Constant_715684" type="Const" version="opset1">
-			<data element_type="i8" shape="120, 24, 1, 1" offset="3158460" size="2880" />
+		<layer id="716" name="Constant_715634" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 24, 1, 1" offset="3158456" size="2880" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>120</dim>
@@ -11256,7 +11256,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="717" name="Convert_715685" type="Convert" version="opset1">
+		<layer id="717" name="Convert_715635" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11275,8 +11275,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="718" name="Constant_715686" type="Const" version="opset1">
-			<data element_type="f32" shape="120, 1, 1, 1" offset="3161340" size="480" />
+		<layer id="718" name="Constant_715636" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1" offset="3161336" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>120</dim>
@@ -11337,7 +11337,7 @@
 			</output>
 		</layer>
 		<layer id="721" name="__module.network.backbone_y.blocks.2.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3161820" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3161816" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11392,7 +11392,7 @@
 			</output>
 		</layer>
 		<layer id="724" name="__module.network.backbone_y.blocks.2/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3162300" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3162296" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11403,7 +11403,7 @@
 			</output>
 		</layer>
 		<layer id="725" name="__module.network.backbone_y.blocks.2/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3162780" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3162776" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11414,7 +11414,7 @@
 			</output>
 		</layer>
 		<layer id="726" name="__module.network.backbone_y.blocks.2/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3162300" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3162296" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11425,7 +11425,7 @@
 			</output>
 		</layer>
 		<layer id="727" name="__module.network.backbone_y.blocks.2/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3162780" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3162776" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11478,8 +11478,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="729" name="Constant_715688" type="Const" version="opset1">
-			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="3163260" size="1080" />
+		<layer id="729" name="Constant_715638" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="3163256" size="1080" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>120</dim>
@@ -11490,7 +11490,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="730" name="Convert_715689" type="Convert" version="opset1">
+		<layer id="730" name="Convert_715639" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11511,8 +11511,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="731" name="Constant_715690" type="Const" version="opset1">
-			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="3164340" size="480" />
+		<layer id="731" name="Constant_715640" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="3164336" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>120</dim>
@@ -11578,7 +11578,7 @@
 			</output>
 		</layer>
 		<layer id="734" name="__module.network.backbone_y.blocks.2.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="3164820" size="480" />
+			<data element_type="f32" shape="1, 120, 1, 1" offset="3164816" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11679,8 +11679,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="742" name="Constant_715692" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 120, 1, 1" offset="3165300" size="2880" />
+		<layer id="742" name="Constant_715642" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 120, 1, 1" offset="3165296" size="2880" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -11690,7 +11690,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Convert_715693" type="Convert" version="opset1">
+		<layer id="743" name="Convert_715643" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11709,8 +11709,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Constant_715694" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="3168180" size="96" />
+		<layer id="744" name="Constant_715644" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="3168176" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -11771,7 +11771,7 @@
 			</output>
 		</layer>
 		<layer id="747" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="3168276" size="96" />
+			<data element_type="f32" shape="1, 24, 1, 1" offset="3168272" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11807,25 +11807,25 @@
 			</output>
 		</layer>
 		<layer id="749" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3168372" size="4" />
+			<data element_type="f32" shape="" offset="3168368" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="750" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3168376" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="751" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3168372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="751" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3168368" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="752" name="__module.network.backbone_y.blocks.2.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3168376" size="4" />
+			<data element_type="f32" shape="" offset="3168372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11925,8 +11925,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="760" name="Constant_715696" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 24, 1, 1" offset="3168380" size="2688" />
+		<layer id="760" name="Constant_715646" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 24, 1, 1" offset="3168376" size="2688" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -11936,7 +11936,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="761" name="Convert_715697" type="Convert" version="opset1">
+		<layer id="761" name="Convert_715647" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11955,8 +11955,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Constant_715698" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="3171068" size="448" />
+		<layer id="762" name="Constant_715648" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="3171064" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -12017,7 +12017,7 @@
 			</output>
 		</layer>
 		<layer id="765" name="__module.network.backbone_y.blocks.3.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3171516" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3171512" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12072,7 +12072,7 @@
 			</output>
 		</layer>
 		<layer id="768" name="__module.network.backbone_y.blocks.3/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3171964" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3171960" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12083,7 +12083,7 @@
 			</output>
 		</layer>
 		<layer id="769" name="__module.network.backbone_y.blocks.3/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3172412" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3172408" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12094,7 +12094,7 @@
 			</output>
 		</layer>
 		<layer id="770" name="__module.network.backbone_y.blocks.3/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3171964" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3171960" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12105,7 +12105,7 @@
 			</output>
 		</layer>
 		<layer id="771" name="__module.network.backbone_y.blocks.3/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3172412" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3172408" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12158,8 +12158,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="773" name="Constant_715700" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 1, 1, 5, 5" offset="3172860" size="2800" />
+		<layer id="773" name="Constant_715650" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 1, 1, 5, 5" offset="3172856" size="2800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -12170,7 +12170,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="774" name="Convert_715701" type="Convert" version="opset1">
+		<layer id="774" name="Convert_715651" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12191,8 +12191,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Constant_715702" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1, 1" offset="3175660" size="448" />
+		<layer id="775" name="Constant_715652" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1, 1" offset="3175656" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -12258,7 +12258,7 @@
 			</output>
 		</layer>
 		<layer id="778" name="__module.network.backbone_y.blocks.3.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3176108" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3176104" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12359,8 +12359,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="786" name="Constant_715704" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 112, 1, 1" offset="3176556" size="4480" />
+		<layer id="786" name="Constant_715654" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 112, 1, 1" offset="3176552" size="4480" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -12370,7 +12370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="787" name="Convert_715705" type="Convert" version="opset1">
+		<layer id="787" name="Convert_715655" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12389,8 +12389,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="788" name="Constant_715706" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="3181036" size="160" />
+		<layer id="788" name="Constant_715656" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="3181032" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -12451,7 +12451,7 @@
 			</output>
 		</layer>
 		<layer id="791" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="3181196" size="160" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3181192" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12487,25 +12487,25 @@
 			</output>
 		</layer>
 		<layer id="793" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3181356" size="4" />
+			<data element_type="f32" shape="" offset="3181352" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="794" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3181360" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="795" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3181356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="795" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3181352" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="796" name="__module.network.backbone_y.blocks.3.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3181360" size="4" />
+			<data element_type="f32" shape="" offset="3181356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12533,8 +12533,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="798" name="Constant_715708" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 40, 1, 1" offset="3181364" size="7680" />
+		<layer id="798" name="Constant_715658" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 40, 1, 1" offset="3181360" size="7680" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -12544,7 +12544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="799" name="Convert_715709" type="Convert" version="opset1">
+		<layer id="799" name="Convert_715659" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12563,8 +12563,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="800" name="Constant_715710" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="3189044" size="768" />
+		<layer id="800" name="Constant_715660" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="3189040" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12625,7 +12625,7 @@
 			</output>
 		</layer>
 		<layer id="803" name="__module.network.backbone_y.blocks.4.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3189812" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3189808" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12680,7 +12680,7 @@
 			</output>
 		</layer>
 		<layer id="806" name="__module.network.backbone_y.blocks.4/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3190580" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3190576" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12691,7 +12691,7 @@
 			</output>
 		</layer>
 		<layer id="807" name="__module.network.backbone_y.blocks.4/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3191348" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3191344" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12702,7 +12702,7 @@
 			</output>
 		</layer>
 		<layer id="808" name="__module.network.backbone_y.blocks.4/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3190580" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3190576" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12713,7 +12713,7 @@
 			</output>
 		</layer>
 		<layer id="809" name="__module.network.backbone_y.blocks.4/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3191348" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3191344" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12766,8 +12766,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="811" name="Constant_715712" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="3192116" size="4800" />
+		<layer id="811" name="Constant_715662" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="3192112" size="4800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -12778,7 +12778,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="812" name="Convert_715713" type="Convert" version="opset1">
+		<layer id="812" name="Convert_715663" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12799,8 +12799,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="813" name="Constant_715714" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="3196916" size="768" />
+		<layer id="813" name="Constant_715664" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="3196912" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12866,7 +12866,7 @@
 			</output>
 		</layer>
 		<layer id="816" name="__module.network.backbone_y.blocks.4.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="3197684" size="768" />
+			<data element_type="f32" shape="1, 192, 1, 1" offset="3197680" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12967,8 +12967,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="824" name="Constant_715716" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 192, 1, 1" offset="3198452" size="7680" />
+		<layer id="824" name="Constant_715666" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 192, 1, 1" offset="3198448" size="7680" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -12978,7 +12978,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="825" name="Convert_715717" type="Convert" version="opset1">
+		<layer id="825" name="Convert_715667" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12997,8 +12997,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="826" name="Constant_715718" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="3206132" size="160" />
+		<layer id="826" name="Constant_715668" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="3206128" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -13059,7 +13059,7 @@
 			</output>
 		</layer>
 		<layer id="829" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="3206292" size="160" />
+			<data element_type="f32" shape="1, 40, 1, 1" offset="3206288" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13095,25 +13095,25 @@
 			</output>
 		</layer>
 		<layer id="831" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3206452" size="4" />
+			<data element_type="f32" shape="" offset="3206448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="832" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3206456" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="833" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3206452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="833" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3206448" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="834" name="__module.network.backbone_y.blocks.4.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3206456" size="4" />
+			<data element_type="f32" shape="" offset="3206452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13213,8 +13213,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="842" name="Constant_715720" type="Const" version="opset1">
-			<data element_type="i8" shape="184, 40, 1, 1" offset="3206460" size="7360" />
+		<layer id="842" name="Constant_715670" type="Const" version="opset1">
+			<data element_type="i8" shape="184, 40, 1, 1" offset="3206456" size="7360" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>184</dim>
@@ -13224,7 +13224,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="843" name="Convert_715721" type="Convert" version="opset1">
+		<layer id="843" name="Convert_715671" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13243,8 +13243,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Constant_715722" type="Const" version="opset1">
-			<data element_type="f32" shape="184, 1, 1, 1" offset="3213820" size="736" />
+		<layer id="844" name="Constant_715672" type="Const" version="opset1">
+			<data element_type="f32" shape="184, 1, 1, 1" offset="3213816" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>184</dim>
@@ -13305,7 +13305,7 @@
 			</output>
 		</layer>
 		<layer id="847" name="__module.network.backbone_y.blocks.5.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3214556" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3214552" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13360,7 +13360,7 @@
 			</output>
 		</layer>
 		<layer id="850" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3215292" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3215288" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13371,7 +13371,7 @@
 			</output>
 		</layer>
 		<layer id="851" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3216028" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3216024" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13382,7 +13382,7 @@
 			</output>
 		</layer>
 		<layer id="852" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3215292" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3215288" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13393,7 +13393,7 @@
 			</output>
 		</layer>
 		<layer id="853" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3216028" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3216024" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13446,8 +13446,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="855" name="Constant_715724" type="Const" version="opset1">
-			<data element_type="i8" shape="184, 1, 1, 3, 3" offset="3216764" size="1656" />
+		<layer id="855" name="Constant_715674" type="Const" version="opset1">
+			<data element_type="i8" shape="184, 1, 1, 3, 3" offset="3216760" size="1656" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>184</dim>
@@ -13458,7 +13458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="856" name="Convert_715725" type="Convert" version="opset1">
+		<layer id="856" name="Convert_715675" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13479,8 +13479,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="857" name="Constant_715726" type="Const" version="opset1">
-			<data element_type="f32" shape="184, 1, 1, 1, 1" offset="3218420" size="736" />
+		<layer id="857" name="Constant_715676" type="Const" version="opset1">
+			<data element_type="f32" shape="184, 1, 1, 1, 1" offset="3218416" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>184</dim>
@@ -13546,7 +13546,7 @@
 			</output>
 		</layer>
 		<layer id="860" name="__module.network.backbone_y.blocks.5.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 184, 1, 1" offset="3219156" size="736" />
+			<data element_type="f32" shape="1, 184, 1, 1" offset="3219152" size="736" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13607,7 +13607,7 @@
 			</output>
 		</layer>
 		<layer id="864" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3219892" size="4" />
+			<data element_type="f32" shape="" offset="3219888" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13619,7 +13619,7 @@
 			</output>
 		</layer>
 		<layer id="866" name="__module.network.backbone_y.blocks.5/aten::relu6/Clamp_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3219892" size="4" />
+			<data element_type="f32" shape="" offset="3219888" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13647,8 +13647,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="868" name="Constant_715728" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 184, 1, 1" offset="3219896" size="14720" />
+		<layer id="868" name="Constant_715678" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 184, 1, 1" offset="3219892" size="14720" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -13658,7 +13658,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="869" name="Convert_715729" type="Convert" version="opset1">
+		<layer id="869" name="Convert_715679" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13677,8 +13677,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="870" name="Constant_715730" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="3234616" size="320" />
+		<layer id="870" name="Constant_715680" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="3234612" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -13739,7 +13739,7 @@
 			</output>
 		</layer>
 		<layer id="873" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="3234936" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="3234932" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13775,25 +13775,25 @@
 			</output>
 		</layer>
 		<layer id="875" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3235256" size="4" />
+			<data element_type="f32" shape="" offset="3235252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="876" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3235260" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="877" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3235256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="877" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3235252" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="878" name="__module.network.backbone_y.blocks.5.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3235260" size="4" />
+			<data element_type="f32" shape="" offset="3235256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13821,8 +13821,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="880" name="Constant_715732" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 80, 1, 1" offset="3235264" size="28160" />
+		<layer id="880" name="Constant_715682" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 80, 1, 1" offset="3235260" size="28160" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -13832,7 +13832,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="881" name="Convert_715733" type="Convert" version="opset1">
+		<layer id="881" name="Convert_715683" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13851,8 +13851,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="882" name="Constant_715734" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1" offset="3263424" size="1408" />
+		<layer id="882" name="Constant_715684" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1" offset="3263420" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -13913,7 +13913,7 @@
 			</output>
 		</layer>
 		<layer id="885" name="__module.network.backbone_y.blocks.6.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3264832" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3264828" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13968,7 +13968,7 @@
 			</output>
 		</layer>
 		<layer id="888" name="__module.network.backbone_y.blocks.6/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13979,7 +13979,7 @@
 			</output>
 		</layer>
 		<layer id="889" name="__module.network.backbone_y.blocks.6/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3267648" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3267644" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13990,7 +13990,7 @@
 			</output>
 		</layer>
 		<layer id="890" name="__module.network.backbone_y.blocks.6/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14001,7 +14001,7 @@
 			</output>
 		</layer>
 		<layer id="891" name="__module.network.backbone_y.blocks.6/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3267648" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3267644" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14054,8 +14054,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="893" name="Constant_715736" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3269056" size="3168" />
+		<layer id="893" name="Constant_715686" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3269052" size="3168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -14066,7 +14066,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="894" name="Convert_715737" type="Convert" version="opset1">
+		<layer id="894" name="Convert_715687" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14087,8 +14087,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="895" name="Constant_715738" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3272224" size="1408" />
+		<layer id="895" name="Constant_715688" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3272220" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -14154,7 +14154,7 @@
 			</output>
 		</layer>
 		<layer id="898" name="__module.network.backbone_y.blocks.6.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3273632" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3273628" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14255,8 +14255,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="906" name="Constant_715740" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 352, 1, 1" offset="3275040" size="28160" />
+		<layer id="906" name="Constant_715690" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 352, 1, 1" offset="3275036" size="28160" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -14266,7 +14266,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="907" name="Convert_715741" type="Convert" version="opset1">
+		<layer id="907" name="Convert_715691" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14285,8 +14285,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="908" name="Constant_715742" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="3303200" size="320" />
+		<layer id="908" name="Constant_715692" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="3303196" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -14347,7 +14347,7 @@
 			</output>
 		</layer>
 		<layer id="911" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="3303520" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="3303516" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14383,25 +14383,25 @@
 			</output>
 		</layer>
 		<layer id="913" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303840" size="4" />
+			<data element_type="f32" shape="" offset="3303836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="914" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303844" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="915" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3303840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="915" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3303836" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="916" name="__module.network.backbone_y.blocks.6.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303844" size="4" />
+			<data element_type="f32" shape="" offset="3303840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14455,25 +14455,25 @@
 			</output>
 		</layer>
 		<layer id="919" name="__module.network.backbone_y.blocks.6/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303848" size="4" />
+			<data element_type="f32" shape="" offset="3303844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="920" name="__module.network.backbone_y.blocks.6/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303852" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="921" name="__module.network.backbone_y.blocks.6/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3303848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="921" name="__module.network.backbone_y.blocks.6/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3303844" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="922" name="__module.network.backbone_y.blocks.6/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3303852" size="4" />
+			<data element_type="f32" shape="" offset="3303848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14501,8 +14501,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Constant_715744" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 80, 1, 1" offset="3303856" size="28160" />
+		<layer id="924" name="Constant_715694" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 80, 1, 1" offset="3303852" size="28160" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -14512,7 +14512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="925" name="Convert_715745" type="Convert" version="opset1">
+		<layer id="925" name="Convert_715695" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14531,8 +14531,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="926" name="Constant_715746" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1" offset="3332016" size="1408" />
+		<layer id="926" name="Constant_715696" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1" offset="3332012" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -14593,7 +14593,7 @@
 			</output>
 		</layer>
 		<layer id="929" name="__module.network.backbone_y.blocks.7.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3333424" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3333420" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14648,7 +14648,7 @@
 			</output>
 		</layer>
 		<layer id="932" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14659,7 +14659,7 @@
 			</output>
 		</layer>
 		<layer id="933" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3334832" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3334828" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14670,7 +14670,7 @@
 			</output>
 		</layer>
 		<layer id="934" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14681,7 +14681,7 @@
 			</output>
 		</layer>
 		<layer id="935" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3334832" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3334828" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14734,8 +14734,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="937" name="Constant_715748" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3336240" size="3168" />
+		<layer id="937" name="Constant_715698" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3336236" size="3168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -14746,7 +14746,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="938" name="Convert_715749" type="Convert" version="opset1">
+		<layer id="938" name="Convert_715699" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14767,8 +14767,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="939" name="Constant_715750" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3339408" size="1408" />
+		<layer id="939" name="Constant_715700" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3339404" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -14834,7 +14834,7 @@
 			</output>
 		</layer>
 		<layer id="942" name="__module.network.backbone_y.blocks.7.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3340816" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3340812" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14895,7 +14895,7 @@
 			</output>
 		</layer>
 		<layer id="946" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3342224" size="4" />
+			<data element_type="f32" shape="" offset="3342220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14907,7 +14907,7 @@
 			</output>
 		</layer>
 		<layer id="948" name="__module.network.backbone_y.blocks.7/aten::relu6/Clamp_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3342224" size="4" />
+			<data element_type="f32" shape="" offset="3342220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14935,8 +14935,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="950" name="Constant_715752" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 352, 1, 1" offset="3342228" size="28160" />
+		<layer id="950" name="Constant_715702" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 352, 1, 1" offset="3342224" size="28160" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -14946,7 +14946,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="951" name="Convert_715753" type="Convert" version="opset1">
+		<layer id="951" name="Convert_715703" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14965,8 +14965,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="952" name="Constant_715754" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="3370388" size="320" />
+		<layer id="952" name="Constant_715704" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="3370384" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -15027,7 +15027,7 @@
 			</output>
 		</layer>
 		<layer id="955" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="3370708" size="320" />
+			<data element_type="f32" shape="1, 80, 1, 1" offset="3370704" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15063,25 +15063,25 @@
 			</output>
 		</layer>
 		<layer id="957" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371028" size="4" />
+			<data element_type="f32" shape="" offset="3371024" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="958" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371032" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="959" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3371028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="959" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3371024" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="960" name="__module.network.backbone_y.blocks.7.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371032" size="4" />
+			<data element_type="f32" shape="" offset="3371028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15135,25 +15135,25 @@
 			</output>
 		</layer>
 		<layer id="963" name="__module.network.backbone_y.blocks.7/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371036" size="4" />
+			<data element_type="f32" shape="" offset="3371032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="964" name="__module.network.backbone_y.blocks.7/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371040" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="965" name="__module.network.backbone_y.blocks.7/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3371036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="965" name="__module.network.backbone_y.blocks.7/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3371032" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="966" name="__module.network.backbone_y.blocks.7/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3371040" size="4" />
+			<data element_type="f32" shape="" offset="3371036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15181,8 +15181,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="968" name="Constant_715756" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 80, 1, 1" offset="3371044" size="28160" />
+		<layer id="968" name="Constant_715706" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 80, 1, 1" offset="3371040" size="28160" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -15192,7 +15192,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="969" name="Convert_715757" type="Convert" version="opset1">
+		<layer id="969" name="Convert_715707" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15211,8 +15211,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="970" name="Constant_715758" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1" offset="3399204" size="1408" />
+		<layer id="970" name="Constant_715708" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1" offset="3399200" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -15273,7 +15273,7 @@
 			</output>
 		</layer>
 		<layer id="973" name="__module.network.backbone_y.blocks.8.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3400612" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3400608" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15328,7 +15328,7 @@
 			</output>
 		</layer>
 		<layer id="976" name="__module.network.backbone_y.blocks.8/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15339,7 +15339,7 @@
 			</output>
 		</layer>
 		<layer id="977" name="__module.network.backbone_y.blocks.8/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3402020" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3402016" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15350,7 +15350,7 @@
 			</output>
 		</layer>
 		<layer id="978" name="__module.network.backbone_y.blocks.8/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3266240" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3266236" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15361,7 +15361,7 @@
 			</output>
 		</layer>
 		<layer id="979" name="__module.network.backbone_y.blocks.8/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3402020" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3402016" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15414,8 +15414,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="981" name="Constant_715760" type="Const" version="opset1">
-			<data element_type="i8" shape="352, 1, 1, 5, 5" offset="3403428" size="8800" />
+		<layer id="981" name="Constant_715710" type="Const" version="opset1">
+			<data element_type="i8" shape="352, 1, 1, 5, 5" offset="3403424" size="8800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>352</dim>
@@ -15426,7 +15426,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="982" name="Convert_715761" type="Convert" version="opset1">
+		<layer id="982" name="Convert_715711" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15447,8 +15447,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="983" name="Constant_715762" type="Const" version="opset1">
-			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3412228" size="1408" />
+		<layer id="983" name="Constant_715712" type="Const" version="opset1">
+			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3412224" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>352</dim>
@@ -15514,7 +15514,7 @@
 			</output>
 		</layer>
 		<layer id="986" name="__module.network.backbone_y.blocks.8.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 352, 1, 1" offset="3413636" size="1408" />
+			<data element_type="f32" shape="1, 352, 1, 1" offset="3413632" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15615,8 +15615,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="994" name="Constant_715764" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 352, 1, 1" offset="3415044" size="39424" />
+		<layer id="994" name="Constant_715714" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 352, 1, 1" offset="3415040" size="39424" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -15626,7 +15626,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="995" name="Convert_715765" type="Convert" version="opset1">
+		<layer id="995" name="Convert_715715" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15645,8 +15645,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="996" name="Constant_715766" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="3454468" size="448" />
+		<layer id="996" name="Constant_715716" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="3454464" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -15707,7 +15707,7 @@
 			</output>
 		</layer>
 		<layer id="999" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3454916" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3454912" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15743,25 +15743,25 @@
 			</output>
 		</layer>
 		<layer id="1001" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3455364" size="4" />
+			<data element_type="f32" shape="" offset="3455360" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1002" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3455368" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1003" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3455364" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="1003" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3455360" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="1004" name="__module.network.backbone_y.blocks.8.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3455368" size="4" />
+			<data element_type="f32" shape="" offset="3455364" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15789,8 +15789,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1006" name="Constant_715768" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 112, 1, 1" offset="3455372" size="53760" />
+		<layer id="1006" name="Constant_715718" type="Const" version="opset1">
+			<data element_type="i8" shape="480, 112, 1, 1" offset="3455368" size="53760" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>480</dim>
@@ -15800,7 +15800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1007" name="Convert_715769" type="Convert" version="opset1">
+		<layer id="1007" name="Convert_715719" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15819,8 +15819,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1008" name="Constant_715770" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1" offset="3509132" size="1920" />
+		<layer id="1008" name="Constant_715720" type="Const" version="opset1">
+			<data element_type="f32" shape="480, 1, 1, 1" offset="3509128" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>480</dim>
@@ -15881,7 +15881,7 @@
 			</output>
 		</layer>
 		<layer id="1011" name="__module.network.backbone_y.blocks.9.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="3511052" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="3511048" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15936,7 +15936,7 @@
 			</output>
 		</layer>
 		<layer id="1014" name="__module.network.backbone_y.blocks.9/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="340228" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="340224" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15947,7 +15947,7 @@
 			</output>
 		</layer>
 		<layer id="1015" name="__module.network.backbone_y.blocks.9/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="3512972" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="3512968" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15958,7 +15958,7 @@
 			</output>
 		</layer>
 		<layer id="1016" name="__module.network.backbone_y.blocks.9/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="340228" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="340224" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15969,7 +15969,7 @@
 			</output>
 		</layer>
 		<layer id="1017" name="__module.network.backbone_y.blocks.9/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="3512972" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="3512968" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16022,8 +16022,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1019" name="Constant_715772" type="Const" version="opset1">
-			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="3514892" size="12000" />
+		<layer id="1019" name="Constant_715722" type="Const" version="opset1">
+			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="3514888" size="12000" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>480</dim>
@@ -16034,7 +16034,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1020" name="Convert_715773" type="Convert" version="opset1">
+		<layer id="1020" name="Convert_715723" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16055,8 +16055,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1021" name="Constant_715774" type="Const" version="opset1">
-			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="3526892" size="1920" />
+		<layer id="1021" name="Constant_715724" type="Const" version="opset1">
+			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="3526888" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>480</dim>
@@ -16122,7 +16122,7 @@
 			</output>
 		</layer>
 		<layer id="1024" name="__module.network.backbone_y.blocks.9.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 480, 1, 1" offset="3528812" size="1920" />
+			<data element_type="f32" shape="1, 480, 1, 1" offset="3528808" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16223,8 +16223,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="Constant_715776" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 480, 1, 1" offset="3530732" size="53760" />
+		<layer id="1032" name="Constant_715726" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 480, 1, 1" offset="3530728" size="53760" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -16234,7 +16234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1033" name="Convert_715777" type="Convert" version="opset1">
+		<layer id="1033" name="Convert_715727" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16253,8 +16253,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Constant_715778" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="3584492" size="448" />
+		<layer id="1034" name="Constant_715728" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="3584488" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -16315,7 +16315,7 @@
 			</output>
 		</layer>
 		<layer id="1037" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="3584940" size="448" />
+			<data element_type="f32" shape="1, 112, 1, 1" offset="3584936" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16351,25 +16351,25 @@
 			</output>
 		</layer>
 		<layer id="1039" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585388" size="4" />
+			<data element_type="f32" shape="" offset="3585384" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1040" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585392" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1041" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3585388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="1041" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3585384" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="1042" name="__module.network.backbone_y.blocks.9.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585392" size="4" />
+			<data element_type="f32" shape="" offset="3585388" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16423,25 +16423,25 @@
 			</output>
 		</layer>
 		<layer id="1045" name="__module.network.backbone_y.blocks.9/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585396" size="4" />
+			<data element_type="f32" shape="" offset="3585392" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1046" name="__module.network.backbone_y.blocks.9/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585400" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1047" name="__module.network.backbone_y.blocks.9/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3585396" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="1047" name="__module.network.backbone_y.blocks.9/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3585392" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="1048" name="__module.network.backbone_y.blocks.9/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3585400" size="4" />
+			<data element_type="f32" shape="" offset="3585396" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16469,8 +16469,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1050" name="Constant_715780" type="Const" version="opset1">
-			<data element_type="i8" shape="456, 112, 1, 1" offset="3585404" size="51072" />
+		<layer id="1050" name="Constant_715730" type="Const" version="opset1">
+			<data element_type="i8" shape="456, 112, 1, 1" offset="3585400" size="51072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>456</dim>
@@ -16480,7 +16480,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Convert_715781" type="Convert" version="opset1">
+		<layer id="1051" name="Convert_715731" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16499,8 +16499,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Constant_715782" type="Const" version="opset1">
-			<data element_type="f32" shape="456, 1, 1, 1" offset="3636476" size="1824" />
+		<layer id="1052" name="Constant_715732" type="Const" version="opset1">
+			<data element_type="f32" shape="456, 1, 1, 1" offset="3636472" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>456</dim>
@@ -16561,7 +16561,7 @@
 			</output>
 		</layer>
 		<layer id="1055" name="__module.network.backbone_y.blocks.10.expand/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3638300" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3638296" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16616,7 +16616,7 @@
 			</output>
 		</layer>
 		<layer id="1058" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3640124" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3640120" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16627,7 +16627,7 @@
 			</output>
 		</layer>
 		<layer id="1059" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3641948" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3641944" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16638,7 +16638,7 @@
 			</output>
 		</layer>
 		<layer id="1060" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3640124" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3640120" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16649,7 +16649,7 @@
 			</output>
 		</layer>
 		<layer id="1061" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3641948" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3641944" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16702,8 +16702,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1063" name="Constant_715784" type="Const" version="opset1">
-			<data element_type="i8" shape="456, 1, 1, 5, 5" offset="3643772" size="11400" />
+		<layer id="1063" name="Constant_715734" type="Const" version="opset1">
+			<data element_type="i8" shape="456, 1, 1, 5, 5" offset="3643768" size="11400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>456</dim>
@@ -16714,7 +16714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1064" name="Convert_715785" type="Convert" version="opset1">
+		<layer id="1064" name="Convert_715735" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16735,8 +16735,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1065" name="Constant_715786" type="Const" version="opset1">
-			<data element_type="f32" shape="456, 1, 1, 1, 1" offset="3655172" size="1824" />
+		<layer id="1065" name="Constant_715736" type="Const" version="opset1">
+			<data element_type="f32" shape="456, 1, 1, 1, 1" offset="3655168" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>456</dim>
@@ -16802,7 +16802,7 @@
 			</output>
 		</layer>
 		<layer id="1068" name="__module.network.backbone_y.blocks.10.depthwise/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="3656996" size="1824" />
+			<data element_type="f32" shape="1, 456, 1, 1" offset="3656992" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16863,7 +16863,7 @@
 			</output>
 		</layer>
 		<layer id="1072" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="11748" size="4" />
+			<data element_type="f32" shape="" offset="3658816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16875,7 +16875,7 @@
 			</output>
 		</layer>
 		<layer id="1074" name="__module.network.backbone_y.blocks.10/aten::relu6/Clamp_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="11748" size="4" />
+			<data element_type="f32" shape="" offset="3658816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16903,7 +16903,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1076" name="Constant_715788" type="Const" version="opset1">
+		<layer id="1076" name="Constant_715738" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 456, 1, 1" offset="3658820" size="51072" />
 			<output>
 				<port id="0" precision="I8">
@@ -16914,7 +16914,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1077" name="Convert_715789" type="Convert" version="opset1">
+		<layer id="1077" name="Convert_715739" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16933,7 +16933,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1078" name="Constant_715790" type="Const" version="opset1">
+		<layer id="1078" name="Constant_715740" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="3709892" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17103,25 +17103,25 @@
 			</output>
 		</layer>
 		<layer id="1089" name="__module.network.backbone_y.blocks.10/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783300" size="4" />
+			<data element_type="f32" shape="" offset="783296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1090" name="__module.network.backbone_y.blocks.10/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783304" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1091" name="__module.network.backbone_y.blocks.10/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="783300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="1091" name="__module.network.backbone_y.blocks.10/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="783296" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="1092" name="__module.network.backbone_y.blocks.10/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="783304" size="4" />
+			<data element_type="f32" shape="" offset="783300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17149,7 +17149,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1094" name="Constant_715792" type="Const" version="opset1">
+		<layer id="1094" name="Constant_715742" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 112, 1, 1" offset="3710796" size="50176" />
 			<output>
 				<port id="0" precision="I8">
@@ -17160,7 +17160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1095" name="Convert_715793" type="Convert" version="opset1">
+		<layer id="1095" name="Convert_715743" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17179,7 +17179,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1096" name="Constant_715794" type="Const" version="opset1">
+		<layer id="1096" name="Constant_715744" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1" offset="3760972" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17382,7 +17382,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1107" name="Constant_715796" type="Const" version="opset1">
+		<layer id="1107" name="Constant_715746" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="3768140" size="11200" />
 			<output>
 				<port id="0" precision="I8">
@@ -17394,7 +17394,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1108" name="Convert_715797" type="Convert" version="opset1">
+		<layer id="1108" name="Convert_715747" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17415,7 +17415,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1109" name="Constant_715798" type="Const" version="opset1">
+		<layer id="1109" name="Constant_715748" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="3779340" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17583,7 +17583,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1120" name="Constant_715800" type="Const" version="opset1">
+		<layer id="1120" name="Constant_715750" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 448, 1, 1" offset="3782928" size="86016" />
 			<output>
 				<port id="0" precision="I8">
@@ -17594,7 +17594,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1121" name="Convert_715801" type="Convert" version="opset1">
+		<layer id="1121" name="Convert_715751" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17613,7 +17613,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1122" name="Constant_715802" type="Const" version="opset1">
+		<layer id="1122" name="Constant_715752" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="3868944" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17757,7 +17757,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1132" name="Constant_715804" type="Const" version="opset1">
+		<layer id="1132" name="Constant_715754" type="Const" version="opset1">
 			<data element_type="i8" shape="648, 192, 1, 1" offset="3870488" size="124416" />
 			<output>
 				<port id="0" precision="I8">
@@ -17768,7 +17768,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1133" name="Convert_715805" type="Convert" version="opset1">
+		<layer id="1133" name="Convert_715755" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17787,7 +17787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1134" name="Constant_715806" type="Const" version="opset1">
+		<layer id="1134" name="Constant_715756" type="Const" version="opset1">
 			<data element_type="f32" shape="648, 1, 1, 1" offset="3994904" size="2592" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17990,7 +17990,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1145" name="Constant_715808" type="Const" version="opset1">
+		<layer id="1145" name="Constant_715758" type="Const" version="opset1">
 			<data element_type="i8" shape="648, 1, 1, 5, 5" offset="4005272" size="16200" />
 			<output>
 				<port id="0" precision="I8">
@@ -18002,7 +18002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1146" name="Convert_715809" type="Convert" version="opset1">
+		<layer id="1146" name="Convert_715759" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18023,7 +18023,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1147" name="Constant_715810" type="Const" version="opset1">
+		<layer id="1147" name="Constant_715760" type="Const" version="opset1">
 			<data element_type="f32" shape="648, 1, 1, 1, 1" offset="4021472" size="2592" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18191,7 +18191,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1158" name="Constant_715812" type="Const" version="opset1">
+		<layer id="1158" name="Constant_715762" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 648, 1, 1" offset="4026660" size="124416" />
 			<output>
 				<port id="0" precision="I8">
@@ -18202,7 +18202,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1159" name="Convert_715813" type="Convert" version="opset1">
+		<layer id="1159" name="Convert_715763" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18221,7 +18221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1160" name="Constant_715814" type="Const" version="opset1">
+		<layer id="1160" name="Constant_715764" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4151076" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18437,7 +18437,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1176" name="Constant_715816" type="Const" version="opset1">
+		<layer id="1176" name="Constant_715766" type="Const" version="opset1">
 			<data element_type="i8" shape="520, 192, 1, 1" offset="4152628" size="99840" />
 			<output>
 				<port id="0" precision="I8">
@@ -18448,7 +18448,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1177" name="Convert_715817" type="Convert" version="opset1">
+		<layer id="1177" name="Convert_715767" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18467,7 +18467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1178" name="Constant_715818" type="Const" version="opset1">
+		<layer id="1178" name="Constant_715768" type="Const" version="opset1">
 			<data element_type="f32" shape="520, 1, 1, 1" offset="4252468" size="2080" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18670,7 +18670,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1189" name="Constant_715820" type="Const" version="opset1">
+		<layer id="1189" name="Constant_715770" type="Const" version="opset1">
 			<data element_type="i8" shape="520, 1, 1, 5, 5" offset="4260788" size="13000" />
 			<output>
 				<port id="0" precision="I8">
@@ -18682,7 +18682,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1190" name="Convert_715821" type="Convert" version="opset1">
+		<layer id="1190" name="Convert_715771" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18703,7 +18703,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1191" name="Constant_715822" type="Const" version="opset1">
+		<layer id="1191" name="Constant_715772" type="Const" version="opset1">
 			<data element_type="f32" shape="520, 1, 1, 1, 1" offset="4273788" size="2080" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18871,7 +18871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1202" name="Constant_715824" type="Const" version="opset1">
+		<layer id="1202" name="Constant_715774" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 520, 1, 1" offset="4277952" size="99840" />
 			<output>
 				<port id="0" precision="I8">
@@ -18882,7 +18882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1203" name="Convert_715825" type="Convert" version="opset1">
+		<layer id="1203" name="Convert_715775" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18901,7 +18901,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1204" name="Constant_715826" type="Const" version="opset1">
+		<layer id="1204" name="Constant_715776" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4377792" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19117,7 +19117,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1220" name="Constant_715828" type="Const" version="opset1">
+		<layer id="1220" name="Constant_715778" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 192, 1, 1" offset="4379344" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -19128,7 +19128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1221" name="Convert_715829" type="Convert" version="opset1">
+		<layer id="1221" name="Convert_715779" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19147,7 +19147,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1222" name="Constant_715830" type="Const" version="opset1">
+		<layer id="1222" name="Constant_715780" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1" offset="4451536" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19350,7 +19350,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1233" name="Constant_715832" type="Const" version="opset1">
+		<layer id="1233" name="Constant_715782" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="4457552" size="9400" />
 			<output>
 				<port id="0" precision="I8">
@@ -19362,7 +19362,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1234" name="Convert_715833" type="Convert" version="opset1">
+		<layer id="1234" name="Convert_715783" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19383,7 +19383,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1235" name="Constant_715834" type="Const" version="opset1">
+		<layer id="1235" name="Constant_715784" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="4466952" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19551,7 +19551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1246" name="Constant_715836" type="Const" version="opset1">
+		<layer id="1246" name="Constant_715786" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 376, 1, 1" offset="4469964" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -19562,7 +19562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1247" name="Convert_715837" type="Convert" version="opset1">
+		<layer id="1247" name="Convert_715787" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19581,7 +19581,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1248" name="Constant_715838" type="Const" version="opset1">
+		<layer id="1248" name="Constant_715788" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4542156" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19797,7 +19797,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1264" name="Constant_715840" type="Const" version="opset1">
+		<layer id="1264" name="Constant_715790" type="Const" version="opset1">
 			<data element_type="i8" shape="304, 192, 1, 1" offset="4543708" size="58368" />
 			<output>
 				<port id="0" precision="I8">
@@ -19808,7 +19808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1265" name="Convert_715841" type="Convert" version="opset1">
+		<layer id="1265" name="Convert_715791" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19827,7 +19827,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1266" name="Constant_715842" type="Const" version="opset1">
+		<layer id="1266" name="Constant_715792" type="Const" version="opset1">
 			<data element_type="f32" shape="304, 1, 1, 1" offset="4602076" size="1216" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20030,7 +20030,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1277" name="Constant_715844" type="Const" version="opset1">
+		<layer id="1277" name="Constant_715794" type="Const" version="opset1">
 			<data element_type="i8" shape="304, 1, 1, 3, 3" offset="4606940" size="2736" />
 			<output>
 				<port id="0" precision="I8">
@@ -20042,7 +20042,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1278" name="Convert_715845" type="Convert" version="opset1">
+		<layer id="1278" name="Convert_715795" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20063,7 +20063,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1279" name="Constant_715846" type="Const" version="opset1">
+		<layer id="1279" name="Constant_715796" type="Const" version="opset1">
 			<data element_type="f32" shape="304, 1, 1, 1, 1" offset="4609676" size="1216" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20231,7 +20231,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1290" name="Constant_715848" type="Const" version="opset1">
+		<layer id="1290" name="Constant_715798" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 304, 1, 1" offset="4612108" size="97280" />
 			<output>
 				<port id="0" precision="I8">
@@ -20242,7 +20242,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1291" name="Convert_715849" type="Convert" version="opset1">
+		<layer id="1291" name="Convert_715799" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20261,7 +20261,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1292" name="Constant_715850" type="Const" version="opset1">
+		<layer id="1292" name="Constant_715800" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="4709388" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20359,25 +20359,25 @@
 			</output>
 		</layer>
 		<layer id="1297" name="__module.network.backbone_y.blocks.15.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153572" size="4" />
+			<data element_type="f32" shape="" offset="3153568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1298" name="__module.network.backbone_y.blocks.15.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153576" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1299" name="__module.network.backbone_y.blocks.15.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="3153572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
+		<layer id="1299" name="__module.network.backbone_y.blocks.15.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="3153568" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
 		<layer id="1300" name="__module.network.backbone_y.blocks.15.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="3153576" size="4" />
+			<data element_type="f32" shape="" offset="3153572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -20430,7 +20430,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1303" name="Constant_715852" type="Const" version="opset1">
+		<layer id="1303" name="Constant_715802" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 640, 1, 1" offset="4711948" size="204800" />
 			<output>
 				<port id="0" precision="I8">
@@ -20441,7 +20441,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1304" name="Convert_715853" type="Convert" version="opset1">
+		<layer id="1304" name="Convert_715803" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20460,7 +20460,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1305" name="Constant_715854" type="Const" version="opset1">
+		<layer id="1305" name="Constant_715804" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="4916748" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20604,7 +20604,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1315" name="Constant_715856" type="Const" version="opset1">
+		<layer id="1315" name="Constant_715806" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 320, 1, 1" offset="4919316" size="320" />
 			<output>
 				<port id="0" precision="I8">
@@ -20615,7 +20615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1316" name="Convert_715857" type="Convert" version="opset1">
+		<layer id="1316" name="Convert_715807" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20634,7 +20634,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1317" name="Constant_715858" type="Const" version="opset1">
+		<layer id="1317" name="Constant_715808" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="4919636" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20723,7 +20723,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1599,logits.3">
+				<port id="2" precision="FP32" names="1598,logits.3">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -20741,7 +20741,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1600,heat">
+				<port id="1" precision="FP32" names="1599,heat">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -20796,7 +20796,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1328" name="Constant_51558" type="Const" version="opset1">
+		<layer id="1328" name="Constant_51538" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="4919648" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20824,7 +20824,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="BOOL" names="1601,foreground">
+				<port id="2" precision="BOOL" names="1600,is_foreground">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -20879,7 +20879,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1335" name="Constant_52677" type="Const" version="opset1">
+		<layer id="1335" name="Constant_52655" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="4919652" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -20901,7 +20901,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1637,1761">
+				<port id="2" precision="FP32" names="1635,1760">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -20928,14 +20928,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1638,1762,x.63,x.83">
+				<port id="2" precision="FP32" names="1636,1761,x.63,x.83">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1339" name="Constant_715860" type="Const" version="opset1">
+		<layer id="1339" name="Constant_715810" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="4919688" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -20944,7 +20944,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1340" name="Convert_715861" type="Convert" version="opset1">
+		<layer id="1340" name="Convert_715811" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20959,7 +20959,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1341" name="Constant_715862" type="Const" version="opset1">
+		<layer id="1341" name="Constant_715812" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5022088" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21008,7 +21008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1344" name="Constant_51559" type="Const" version="opset1">
+		<layer id="1344" name="Constant_51539" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5023368" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21033,7 +21033,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1647,x.65">
+				<port id="2" precision="FP32" names="1645,x.65">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
@@ -21085,7 +21085,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1351" name="Constant_52678" type="Const" version="opset1">
+		<layer id="1351" name="Constant_52656" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5024656" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -21106,7 +21106,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1655">
+				<port id="2" precision="FP32" names="1653">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -21135,7 +21135,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1656,q.5">
+				<port id="2" precision="FP32" names="1654,q.5">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -21207,7 +21207,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1603,input.399">
+				<port id="2" precision="FP32" names="1601,input.399">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -21262,7 +21262,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1366" name="Constant_715864" type="Const" version="opset1">
+		<layer id="1366" name="Constant_715814" type="Const" version="opset1">
 			<data element_type="i8" shape="30, 320, 1, 1" offset="5024712" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -21273,7 +21273,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1367" name="Convert_715865" type="Convert" version="opset1">
+		<layer id="1367" name="Convert_715815" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21292,7 +21292,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1368" name="Constant_715866" type="Const" version="opset1">
+		<layer id="1368" name="Constant_715816" type="Const" version="opset1">
 			<data element_type="f32" shape="30, 1, 1, 1" offset="5034312" size="120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21381,7 +21381,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1610,scores.5">
+				<port id="2" precision="FP32" names="1608,scores.5">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>-1</dim>
@@ -21389,7 +21389,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1373" name="Constant_52679" type="Const" version="opset1">
+		<layer id="1373" name="Constant_52657" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="5034552" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -21411,7 +21411,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1611">
+				<port id="2" precision="FP32" names="1609">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>-1</dim>
@@ -21428,7 +21428,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1612">
+				<port id="1" precision="FP32" names="1610">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>-1</dim>
@@ -21480,7 +21480,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1381" name="Constant_52680" type="Const" version="opset1">
+		<layer id="1381" name="Constant_52658" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="4919652" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -21502,7 +21502,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1613">
+				<port id="2" precision="FP32" names="1611">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -21524,7 +21524,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1615,x.67">
+				<port id="2" precision="FP32" names="1613,x.67">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
@@ -21576,7 +21576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1389" name="Constant_715868" type="Const" version="opset1">
+		<layer id="1389" name="Constant_715818" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5034588" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -21585,7 +21585,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1390" name="Convert_715869" type="Convert" version="opset1">
+		<layer id="1390" name="Convert_715819" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21600,7 +21600,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1391" name="Constant_715870" type="Const" version="opset1">
+		<layer id="1391" name="Constant_715820" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5136988" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21649,7 +21649,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1394" name="Constant_51560" type="Const" version="opset1">
+		<layer id="1394" name="Constant_51540" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5138268" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21674,7 +21674,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1657,x.69">
+				<port id="2" precision="FP32" names="1655,x.69">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
@@ -21726,7 +21726,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1401" name="Constant_52683" type="Const" version="opset1">
+		<layer id="1401" name="Constant_52659" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5139556" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -21747,7 +21747,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1665">
+				<port id="2" precision="FP32" names="1663">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>8</dim>
@@ -21776,7 +21776,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1666,k.5">
+				<port id="2" precision="FP32" names="1664,k.5">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>30</dim>
@@ -21784,7 +21784,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1405" name="Constant_715872" type="Const" version="opset1">
+		<layer id="1405" name="Constant_715822" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5139588" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -21793,7 +21793,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1406" name="Convert_715873" type="Convert" version="opset1">
+		<layer id="1406" name="Convert_715823" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21808,7 +21808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1407" name="Constant_715874" type="Const" version="opset1">
+		<layer id="1407" name="Constant_715824" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5241988" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21857,7 +21857,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1410" name="Constant_51561" type="Const" version="opset1">
+		<layer id="1410" name="Constant_51541" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5243268" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21882,14 +21882,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1667,x.71">
+				<port id="2" precision="FP32" names="1665,x.71">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1412" name="Constant_52684" type="Const" version="opset1">
+		<layer id="1412" name="Constant_52660" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5139556" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -21910,7 +21910,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1675">
+				<port id="2" precision="FP32" names="1673">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>8</dim>
@@ -21939,7 +21939,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1676,v.5">
+				<port id="2" precision="FP32" names="1674,v.5">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>30</dim>
@@ -21970,7 +21970,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1677">
+				<port id="3" precision="FP32" names="1675">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -22046,7 +22046,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1678">
+				<port id="2" precision="FP32" names="1676">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -22054,7 +22054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1424" name="Constant_52685" type="Const" version="opset1">
+		<layer id="1424" name="Constant_52661" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="5244556" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -22076,14 +22076,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1679,input.403">
+				<port id="2" precision="FP32" names="1677,input.403">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1426" name="Constant_715876" type="Const" version="opset1">
+		<layer id="1426" name="Constant_715826" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5244580" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -22092,7 +22092,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1427" name="Convert_715877" type="Convert" version="opset1">
+		<layer id="1427" name="Convert_715827" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22107,7 +22107,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1428" name="Constant_715878" type="Const" version="opset1">
+		<layer id="1428" name="Constant_715828" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5346980" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22156,7 +22156,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1431" name="Constant_51562" type="Const" version="opset1">
+		<layer id="1431" name="Constant_51542" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5348260" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22181,7 +22181,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1682">
+				<port id="2" precision="FP32" names="1680">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
@@ -22248,7 +22248,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1683,input.405">
+				<port id="2" precision="FP32" names="1681,input.405">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
@@ -22328,7 +22328,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1446" name="Constant_51563" type="Const" version="opset1">
+		<layer id="1446" name="Constant_51543" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5349560" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22360,7 +22360,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1448" name="Constant_51564" type="Const" version="opset1">
+		<layer id="1448" name="Constant_51544" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 320" offset="5350840" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22385,7 +22385,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1687,normed.5">
+				<port id="2" precision="FP32" names="1685,normed.5">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
@@ -22412,7 +22412,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1688">
+				<port id="2" precision="FP32" names="1686">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -22435,7 +22435,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1453" name="Convert_52631" type="Convert" version="opset1">
+		<layer id="1453" name="Convert_52609" type="Convert" version="opset1">
 			<data destination_type="i64" />
 			<input>
 				<port id="0" precision="I32">
@@ -22461,7 +22461,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1694">
+				<port id="2" precision="FP32" names="1692">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -22492,7 +22492,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1695,x.73">
+				<port id="3" precision="FP32" names="1693,x.73">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -22501,25 +22501,25 @@
 			</output>
 		</layer>
 		<layer id="1456" name="__module.network.fusion_module3/aten::where/Select/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4919308" size="4" />
+			<data element_type="f32" shape="" offset="5352120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1457" name="__module.network.fusion_module3/aten::where/Select/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4919312" size="4" />
+			<data element_type="f32" shape="" offset="5352124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1458" name="__module.network.fusion_module3/aten::where/Select/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4919308" size="4" />
+			<data element_type="f32" shape="" offset="5352120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1459" name="__module.network.fusion_module3/aten::where/Select/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4919312" size="4" />
+			<data element_type="f32" shape="" offset="5352124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -22547,8 +22547,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1461" name="Constant_715880" type="Const" version="opset1">
-			<data element_type="i8" shape="32, 320, 1, 1" offset="5352120" size="10240" />
+		<layer id="1461" name="Constant_715830" type="Const" version="opset1">
+			<data element_type="i8" shape="32, 320, 1, 1" offset="5352128" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>32</dim>
@@ -22558,7 +22558,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1462" name="Convert_715881" type="Convert" version="opset1">
+		<layer id="1462" name="Convert_715831" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22577,8 +22577,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1463" name="Constant_715882" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 1" offset="5362360" size="128" />
+		<layer id="1463" name="Constant_715832" type="Const" version="opset1">
+			<data element_type="f32" shape="32, 1, 1, 1" offset="5362368" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -22639,7 +22639,7 @@
 			</output>
 		</layer>
 		<layer id="1466" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="5362488" size="128" />
+			<data element_type="f32" shape="1, 32, 1, 1" offset="5362496" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -22666,7 +22666,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1717,input.407">
+				<port id="2" precision="FP32" names="1715,input.407">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -22675,7 +22675,7 @@
 			</output>
 		</layer>
 		<layer id="1468" name="__module.network.fusion_module3.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 3, 3" offset="5362616" size="1152" />
+			<data element_type="f32" shape="32, 1, 1, 3, 3" offset="5362624" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -22713,7 +22713,7 @@
 			</output>
 		</layer>
 		<layer id="1470" name="__module.network.fusion_module3.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="5363768" size="128" />
+			<data element_type="f32" shape="1, 32, 1, 1" offset="5363776" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -22740,7 +22740,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1725,input.409">
+				<port id="2" precision="FP32" names="1723,input.409">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -22758,7 +22758,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1726,x.75">
+				<port id="1" precision="FP32" names="1724,x.75">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -22773,7 +22773,7 @@
 			</output>
 		</layer>
 		<layer id="1474" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5363896" size="4" />
+			<data element_type="f32" shape="" offset="5363904" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -22785,7 +22785,7 @@
 			</output>
 		</layer>
 		<layer id="1476" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5363896" size="4" />
+			<data element_type="f32" shape="" offset="5363904" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -22813,8 +22813,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1478" name="Constant_715884" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 32, 1, 1" offset="5363900" size="10240" />
+		<layer id="1478" name="Constant_715834" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 32, 1, 1" offset="5363908" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -22824,7 +22824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1479" name="Convert_715885" type="Convert" version="opset1">
+		<layer id="1479" name="Convert_715835" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22843,8 +22843,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1480" name="Constant_715886" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1, 1, 1" offset="5374140" size="1280" />
+		<layer id="1480" name="Constant_715836" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1, 1, 1" offset="5374148" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -22905,7 +22905,7 @@
 			</output>
 		</layer>
 		<layer id="1483" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5375420" size="1280" />
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5375428" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -22932,7 +22932,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1735">
+				<port id="2" precision="FP32" names="1733">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -22941,25 +22941,25 @@
 			</output>
 		</layer>
 		<layer id="1485" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376700" size="4" />
+			<data element_type="f32" shape="" offset="5376708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1486" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376704" size="4" />
+			<data element_type="f32" shape="" offset="5376712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1487" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376700" size="4" />
+			<data element_type="f32" shape="" offset="5376708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1488" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376704" size="4" />
+			<data element_type="f32" shape="" offset="5376712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23004,7 +23004,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1736,x.77">
+				<port id="2" precision="FP32" names="1734,x.77">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23013,25 +23013,25 @@
 			</output>
 		</layer>
 		<layer id="1491" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376708" size="4" />
+			<data element_type="f32" shape="" offset="5376716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1492" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376712" size="4" />
+			<data element_type="f32" shape="" offset="5376720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1493" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376708" size="4" />
+			<data element_type="f32" shape="" offset="5376716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1494" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376712" size="4" />
+			<data element_type="f32" shape="" offset="5376720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23059,8 +23059,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1496" name="Constant_13164" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1496" name="Constant_13148" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
@@ -23081,7 +23081,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1738">
+				<port id="2" precision="FP32" names="1736">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23090,25 +23090,25 @@
 			</output>
 		</layer>
 		<layer id="1498" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376724" size="4" />
+			<data element_type="f32" shape="" offset="5376732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1499" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376728" size="4" />
+			<data element_type="f32" shape="" offset="5376736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1500" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376724" size="4" />
+			<data element_type="f32" shape="" offset="5376732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1501" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376728" size="4" />
+			<data element_type="f32" shape="" offset="5376736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23153,7 +23153,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1739,x.79">
+				<port id="2" precision="FP32" names="1737,x.79">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23162,25 +23162,25 @@
 			</output>
 		</layer>
 		<layer id="1504" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376732" size="4" />
+			<data element_type="f32" shape="" offset="5376740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1505" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376736" size="4" />
+			<data element_type="f32" shape="" offset="5376744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1506" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376732" size="4" />
+			<data element_type="f32" shape="" offset="5376740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1507" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376736" size="4" />
+			<data element_type="f32" shape="" offset="5376744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23208,8 +23208,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1509" name="Constant_51566" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="1509" name="Constant_51546" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23236,7 +23236,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1740">
+				<port id="2" precision="FP32" names="1738">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23251,7 +23251,7 @@
 			</output>
 		</layer>
 		<layer id="1512" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376744" size="4" />
+			<data element_type="f32" shape="" offset="5376752" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23263,7 +23263,7 @@
 			</output>
 		</layer>
 		<layer id="1514" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376744" size="4" />
+			<data element_type="f32" shape="" offset="5376752" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23291,8 +23291,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1516" name="Constant_13191" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1516" name="Constant_13175" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
@@ -23313,7 +23313,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1742">
+				<port id="2" precision="FP32" names="1740">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23321,8 +23321,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1518" name="Constant_51565" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
+		<layer id="1518" name="Constant_51545" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23349,7 +23349,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1743">
+				<port id="2" precision="FP32" names="1741">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23364,7 +23364,7 @@
 			</output>
 		</layer>
 		<layer id="1521" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376752" size="4" />
+			<data element_type="f32" shape="" offset="5376760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23376,7 +23376,7 @@
 			</output>
 		</layer>
 		<layer id="1523" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376752" size="4" />
+			<data element_type="f32" shape="" offset="5376760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23439,7 +23439,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1744">
+				<port id="2" precision="FP32" names="1742">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23454,7 +23454,7 @@
 			</output>
 		</layer>
 		<layer id="1528" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376756" size="4" />
+			<data element_type="f32" shape="" offset="5376764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23466,7 +23466,7 @@
 			</output>
 		</layer>
 		<layer id="1530" name="__module.network.fusion_module3.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5376756" size="4" />
+			<data element_type="f32" shape="" offset="5376764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -23511,7 +23511,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1745,x.81">
+				<port id="2" precision="FP32" names="1743,x.81">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23519,8 +23519,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1533" name="Constant_51567" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5376760" size="1280" />
+		<layer id="1533" name="Constant_51547" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5376768" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23547,7 +23547,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1749">
+				<port id="2" precision="FP32" names="1747">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23555,8 +23555,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1535" name="Constant_51568" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5378040" size="1280" />
+		<layer id="1535" name="Constant_51548" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5378048" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23583,7 +23583,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1753,fg">
+				<port id="2" precision="FP32" names="1751,fg">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23591,35 +23591,17 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1537" name="Constant_51569" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="4919648" size="4" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1538" name="__module.network.fusion_module3/aten::lt/Less" type="Less" version="opset1">
-			<data auto_broadcast="numpy" />
+		<layer id="1537" name="__module.network.fusion_module3/aten::bitwise_not/BitwiseNot" type="BitwiseNot" version="opset13">
 			<input>
-				<port id="0" precision="FP32">
+				<port id="0" precision="BOOL">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="BOOL" names="1602,background">
+				<port id="1" precision="BOOL" names="1752">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23627,8 +23609,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1539" name="Constant_715888" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 320" offset="5379320" size="102400" />
+		<layer id="1538" name="Constant_715838" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 320" offset="5379328" size="102400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -23636,7 +23618,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1540" name="Convert_715889" type="Convert" version="opset1">
+		<layer id="1539" name="Convert_715839" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -23651,8 +23633,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1541" name="Constant_715890" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1" offset="5481720" size="1280" />
+		<layer id="1540" name="Constant_715840" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1" offset="5481728" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -23660,7 +23642,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1542" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1541" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23679,7 +23661,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1543" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="1542" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="true" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23700,8 +23682,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1544" name="Constant_51570" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5483000" size="1280" />
+		<layer id="1543" name="Constant_51549" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5483008" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23710,7 +23692,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1545" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
+		<layer id="1544" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23725,38 +23707,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1771,x.85">
+				<port id="2" precision="FP32" names="1770,x.85">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1546" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484280" size="4" />
+		<layer id="1545" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1547" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484284" size="4" />
+		<layer id="1546" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1548" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484280" size="4" />
+		<layer id="1547" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1549" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484284" size="4" />
+		<layer id="1548" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1550" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1549" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23777,7 +23759,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1551" name="Constant_52686" type="Const" version="opset1">
+		<layer id="1550" name="Constant_52662" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5024656" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -23785,7 +23767,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1552" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
+		<layer id="1551" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23798,7 +23780,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1779">
+				<port id="2" precision="FP32" names="1778">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -23806,7 +23788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1553" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
+		<layer id="1552" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -23814,7 +23796,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1554" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
+		<layer id="1553" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -23827,7 +23809,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1780,q">
+				<port id="2" precision="FP32" names="1779,q">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -23835,8 +23817,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1555" name="Constant_51571" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="1554" name="Constant_51550" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -23846,7 +23828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1556" name="__module.network.fusion_module3/aten::rsub/Subtract" type="Subtract" version="opset1">
+		<layer id="1555" name="__module.network.fusion_module3/aten::rsub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23863,7 +23845,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1616">
+				<port id="2" precision="FP32" names="1614">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -23871,31 +23853,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1557" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1556" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1558" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484288" size="4" />
+		<layer id="1557" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1559" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1558" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1560" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484288" size="4" />
+		<layer id="1559" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1561" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1560" name="__module.network.fusion_module3/aten::rsub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23918,31 +23900,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1562" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/input_low" type="Const" version="opset1">
+		<layer id="1561" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4919308" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1563" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/input_high" type="Const" version="opset1">
+		<layer id="1562" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4919312" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1564" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/output_low" type="Const" version="opset1">
+		<layer id="1563" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4919308" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1565" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/output_high" type="Const" version="opset1">
+		<layer id="1564" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4919312" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1566" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1" type="FakeQuantize" version="opset1">
+		<layer id="1565" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_input_1" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23965,7 +23947,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1567" name="__module.network.fusion_module3/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="1566" name="__module.network.fusion_module3/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -23982,7 +23964,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1617,input.401">
+				<port id="2" precision="FP32" names="1615,input.401">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -23990,31 +23972,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1568" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484292" size="4" />
+		<layer id="1567" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1569" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484296" size="4" />
+		<layer id="1568" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484304" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1570" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484292" size="4" />
+		<layer id="1569" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484300" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1571" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5484296" size="4" />
+		<layer id="1570" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5484304" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1572" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1571" name="__module.network.fusion_module3/aten::mul/Multiply_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24037,8 +24019,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1573" name="Constant_715892" type="Const" version="opset1">
-			<data element_type="i8" shape="30, 320, 1, 1" offset="5484300" size="9600" />
+		<layer id="1572" name="Constant_715842" type="Const" version="opset1">
+			<data element_type="i8" shape="30, 320, 1, 1" offset="5484308" size="9600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>30</dim>
@@ -24048,7 +24030,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1574" name="Convert_715893" type="Convert" version="opset1">
+		<layer id="1573" name="Convert_715843" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24067,8 +24049,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1575" name="Constant_715894" type="Const" version="opset1">
-			<data element_type="f32" shape="30, 1, 1, 1" offset="5493900" size="120" />
+		<layer id="1574" name="Constant_715844" type="Const" version="opset1">
+			<data element_type="f32" shape="30, 1, 1, 1" offset="5493908" size="120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>30</dim>
@@ -24078,7 +24060,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1576" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1575" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24103,7 +24085,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1577" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1576" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24128,8 +24110,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1578" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 30, 1, 1" offset="5494020" size="120" />
+		<layer id="1577" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 30, 1, 1" offset="5494028" size="120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -24139,7 +24121,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1579" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1578" name="__module.network.fusion_module3.bg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24156,7 +24138,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1624,scores">
+				<port id="2" precision="FP32" names="1622,scores">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>-1</dim>
@@ -24164,7 +24146,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1580" name="Constant_52681" type="Const" version="opset1">
+		<layer id="1579" name="Constant_52663" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="5034552" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -24172,12 +24154,103 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1581" name="__module.network.fusion_module3/aten::flatten/Reshape_2" type="Reshape" version="opset1">
+		<layer id="1580" name="__module.network.fusion_module3/aten::flatten/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
 					<dim>30</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="I64">
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="1623">
+					<dim>-1</dim>
+					<dim>30</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1581" name="__module.network.fusion_module3/aten::softmax/Softmax_1" type="SoftMax" version="opset8">
+			<data axis="-1" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>-1</dim>
+					<dim>30</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="1624">
+					<dim>-1</dim>
+					<dim>30</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1582" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="11744" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1583" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494148" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1584" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="11744" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1585" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494148" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1586" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>-1</dim>
+					<dim>30</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>-1</dim>
+					<dim>30</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1587" name="Constant_52664" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="4919652" size="24" />
+			<output>
+				<port id="0" precision="I64">
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1588" name="__module.network.fusion_module3/aten::flatten/Reshape_3" type="Reshape" version="opset1">
+			<data special_zero="true" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>-1</dim>
+					<dim>320</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -24188,103 +24261,12 @@
 			<output>
 				<port id="2" precision="FP32" names="1625">
 					<dim>-1</dim>
-					<dim>30</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1582" name="__module.network.fusion_module3/aten::softmax/Softmax_1" type="SoftMax" version="opset8">
-			<data axis="-1" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>-1</dim>
-					<dim>30</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="1626">
-					<dim>-1</dim>
-					<dim>30</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1583" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="11744" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1584" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494140" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1585" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="11744" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1586" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494140" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1587" name="__module.network.fusion_module3/aten::softmax/Softmax_1/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>-1</dim>
-					<dim>30</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>-1</dim>
-					<dim>30</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1588" name="Constant_52682" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="4919652" size="24" />
-			<output>
-				<port id="0" precision="I64">
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1589" name="__module.network.fusion_module3/aten::flatten/Reshape_3" type="Reshape" version="opset1">
-			<data special_zero="true" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>-1</dim>
-					<dim>320</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="I64">
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="1627">
-					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1590" name="__module.network.fusion_module3/aten::matmul/MatMul_1" type="MatMul" version="opset1">
+		<layer id="1589" name="__module.network.fusion_module3/aten::matmul/MatMul_1" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24299,38 +24281,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1629,x.87">
+				<port id="2" precision="FP32" names="1627,x.87">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1591" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494144" size="4" />
+		<layer id="1590" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1592" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494148" size="4" />
+		<layer id="1591" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1593" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494144" size="4" />
+		<layer id="1592" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494152" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1594" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5494148" size="4" />
+		<layer id="1593" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5494156" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1595" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1594" name="__module.network.fusion_module3/aten::matmul/MatMul_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24351,8 +24333,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1596" name="Constant_715896" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 320" offset="5494152" size="102400" />
+		<layer id="1595" name="Constant_715846" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 320" offset="5494160" size="102400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -24360,7 +24342,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1597" name="Convert_715897" type="Convert" version="opset1">
+		<layer id="1596" name="Convert_715847" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24375,8 +24357,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1598" name="Constant_715898" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1" offset="5596552" size="1280" />
+		<layer id="1597" name="Constant_715848" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1" offset="5596560" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -24384,7 +24366,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1599" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1598" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24403,7 +24385,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1600" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
+		<layer id="1599" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24424,8 +24406,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1601" name="Constant_51572" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5597832" size="1280" />
+		<layer id="1600" name="Constant_51551" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5597840" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -24434,7 +24416,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1602" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
+		<layer id="1601" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24449,38 +24431,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1781,x.89">
+				<port id="2" precision="FP32" names="1780,x.89">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1603" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5599112" size="4" />
+		<layer id="1602" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5599120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1604" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5599116" size="4" />
+		<layer id="1603" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5599124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1605" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5599112" size="4" />
+		<layer id="1604" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5599120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1606" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5599116" size="4" />
+		<layer id="1605" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5599124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1607" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1606" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24501,7 +24483,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1608" name="Constant_52687" type="Const" version="opset1">
+		<layer id="1607" name="Constant_52665" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5139556" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -24509,7 +24491,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1609" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
+		<layer id="1608" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24522,7 +24504,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1789">
+				<port id="2" precision="FP32" names="1788">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>8</dim>
@@ -24530,7 +24512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1610" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
+		<layer id="1609" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -24538,7 +24520,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1611" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
+		<layer id="1610" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -24551,7 +24533,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1790,k">
+				<port id="2" precision="FP32" names="1789,k">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>30</dim>
@@ -24559,8 +24541,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1612" name="Constant_715900" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 320" offset="5599120" size="102400" />
+		<layer id="1611" name="Constant_715850" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 320" offset="5599128" size="102400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -24568,7 +24550,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1613" name="Convert_715901" type="Convert" version="opset1">
+		<layer id="1612" name="Convert_715851" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24583,8 +24565,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1614" name="Constant_715902" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1" offset="5701520" size="1280" />
+		<layer id="1613" name="Constant_715852" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1" offset="5701528" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -24592,7 +24574,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1615" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1614" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24611,7 +24593,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1616" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
+		<layer id="1615" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24632,8 +24614,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1617" name="Constant_51573" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5702800" size="1280" />
+		<layer id="1616" name="Constant_51552" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5702808" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -24642,7 +24624,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1618" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
+		<layer id="1617" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24657,14 +24639,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1791,x.91">
+				<port id="2" precision="FP32" names="1790,x.91">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1619" name="Constant_52688" type="Const" version="opset1">
+		<layer id="1618" name="Constant_52666" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="5139556" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -24672,7 +24654,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1620" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
+		<layer id="1619" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24685,7 +24667,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1799">
+				<port id="2" precision="FP32" names="1798">
 					<dim>-1</dim>
 					<dim>30</dim>
 					<dim>8</dim>
@@ -24693,7 +24675,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1621" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
+		<layer id="1620" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -24701,7 +24683,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1622" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
+		<layer id="1621" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -24714,7 +24696,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1800,v">
+				<port id="2" precision="FP32" names="1799,v">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>30</dim>
@@ -24722,7 +24704,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1623" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
+		<layer id="1622" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
 			<data causal="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24745,7 +24727,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1801">
+				<port id="3" precision="FP32" names="1800">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -24753,31 +24735,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1624" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5704080" size="4" />
+		<layer id="1623" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5704088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1625" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5704084" size="4" />
+		<layer id="1624" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5704092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1626" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5704080" size="4" />
+		<layer id="1625" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5704088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1627" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5704084" size="4" />
+		<layer id="1626" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5704092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1628" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1627" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24800,7 +24782,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1629" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
+		<layer id="1628" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -24808,7 +24790,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1630" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
+		<layer id="1629" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -24821,7 +24803,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1802">
+				<port id="2" precision="FP32" names="1801">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -24829,7 +24811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1631" name="Constant_52689" type="Const" version="opset1">
+		<layer id="1630" name="Constant_52667" type="Const" version="opset1">
 			<data element_type="i64" shape="3" offset="5244556" size="24" />
 			<output>
 				<port id="0" precision="I64">
@@ -24837,7 +24819,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1632" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="1631" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24851,15 +24833,15 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1803,input.411">
+				<port id="2" precision="FP32" names="1802,input.411">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1633" name="Constant_715904" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 320" offset="5704088" size="102400" />
+		<layer id="1632" name="Constant_715854" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 320" offset="5704096" size="102400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -24867,7 +24849,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1634" name="Convert_715905" type="Convert" version="opset1">
+		<layer id="1633" name="Convert_715855" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24882,8 +24864,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1635" name="Constant_715906" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1" offset="5806488" size="1280" />
+		<layer id="1634" name="Constant_715856" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1" offset="5806496" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -24891,7 +24873,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1636" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1635" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24910,7 +24892,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1637" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="1636" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24931,8 +24913,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1638" name="Constant_51574" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5807768" size="1280" />
+		<layer id="1637" name="Constant_51553" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5807776" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -24941,7 +24923,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1639" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
+		<layer id="1638" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -24956,38 +24938,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1806">
+				<port id="2" precision="FP32" names="1805">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1640" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809048" size="4" />
+		<layer id="1639" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809056" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1641" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809052" size="4" />
+		<layer id="1640" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1642" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809048" size="4" />
+		<layer id="1641" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809056" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1643" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809052" size="4" />
+		<layer id="1642" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1644" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1643" name="__module.network.fusion_module3.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25008,7 +24990,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1645" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="1644" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25023,38 +25005,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1807,input.413">
+				<port id="2" precision="FP32" names="1806,input.413">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1646" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809056" size="4" />
+		<layer id="1645" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809064" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1647" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809060" size="4" />
+		<layer id="1646" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1648" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809056" size="4" />
+		<layer id="1647" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809064" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1649" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5809060" size="4" />
+		<layer id="1648" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5809068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1650" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1649" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25075,7 +25057,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1651" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
+		<layer id="1650" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
 			<data element_type="i32" shape="1" offset="5349556" size="4" />
 			<output>
 				<port id="0" precision="I32">
@@ -25083,7 +25065,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1652" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
+		<layer id="1651" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
 			<data eps="9.9999997473787516e-06" normalize_variance="true" eps_mode="INSIDE_SQRT" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25103,8 +25085,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1653" name="Constant_51575" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5809064" size="1280" />
+		<layer id="1652" name="Constant_51554" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5809072" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25113,7 +25095,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1654" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
+		<layer id="1653" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25135,8 +25117,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1655" name="Constant_51576" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 320" offset="5810344" size="1280" />
+		<layer id="1654" name="Constant_51555" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 320" offset="5810352" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25145,7 +25127,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1656" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
+		<layer id="1655" name="__module.network.fusion_module3.bg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25160,14 +25142,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1811,normed">
+				<port id="2" precision="FP32" names="1810,normed">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>320</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1657" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
+		<layer id="1656" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
 			<data element_type="i32" shape="3" offset="4919676" size="12" />
 			<output>
 				<port id="0" precision="I32">
@@ -25175,7 +25157,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1658" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
+		<layer id="1657" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -25187,14 +25169,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1812">
+				<port id="2" precision="FP32" names="1811">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1659" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
+		<layer id="1658" name="__module.network.fusion_module3.bg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
 			<data special_zero="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25207,7 +25189,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1818">
+				<port id="2" precision="FP32" names="1817">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25215,7 +25197,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1660" name="__module.network.fusion_module3/aten::where/Select_1" type="Select" version="opset1">
+		<layer id="1659" name="__module.network.fusion_module3/aten::where/Select_1" type="Select" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="BOOL">
@@ -25238,7 +25220,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1819,x.93">
+				<port id="3" precision="FP32" names="1818,x.93">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25246,31 +25228,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1661" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5811624" size="4" />
+		<layer id="1660" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5811632" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1662" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5811628" size="4" />
+		<layer id="1661" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5811636" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1663" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5811624" size="4" />
+		<layer id="1662" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5811632" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1664" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5811628" size="4" />
+		<layer id="1663" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5811636" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1665" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1664" name="__module.network.fusion_module3/aten::where/Select_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25293,8 +25275,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1666" name="Constant_715908" type="Const" version="opset1">
-			<data element_type="i8" shape="32, 320, 1, 1" offset="5811632" size="10240" />
+		<layer id="1665" name="Constant_715858" type="Const" version="opset1">
+			<data element_type="i8" shape="32, 320, 1, 1" offset="5811640" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>32</dim>
@@ -25304,7 +25286,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1667" name="Convert_715909" type="Convert" version="opset1">
+		<layer id="1666" name="Convert_715859" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -25323,8 +25305,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1668" name="Constant_715910" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 1" offset="5821872" size="128" />
+		<layer id="1667" name="Constant_715860" type="Const" version="opset1">
+			<data element_type="f32" shape="32, 1, 1, 1" offset="5821880" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -25334,7 +25316,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1669" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1668" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25359,7 +25341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1670" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1669" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25384,8 +25366,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1671" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="5822000" size="128" />
+		<layer id="1670" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 32, 1, 1" offset="5822008" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25395,7 +25377,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1672" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1671" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25412,7 +25394,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1841,input.415">
+				<port id="2" precision="FP32" names="1840,input.415">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -25420,8 +25402,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1673" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 3, 3" offset="5822128" size="1152" />
+		<layer id="1672" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="32, 1, 1, 3, 3" offset="5822136" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -25432,7 +25414,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1674" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
+		<layer id="1673" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25458,8 +25440,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1675" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="5823280" size="128" />
+		<layer id="1674" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 32, 1, 1" offset="5823288" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25469,7 +25451,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1676" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1675" name="__module.network.fusion_module3.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25486,7 +25468,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1849,input.417">
+				<port id="2" precision="FP32" names="1848,input.417">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -25494,7 +25476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1677" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="1676" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -25504,7 +25486,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1850,x.95">
+				<port id="1" precision="FP32" names="1849,x.95">
 					<dim>-1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -25512,31 +25494,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1678" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1677" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1679" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5823408" size="4" />
+		<layer id="1678" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5823416" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1680" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1679" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1681" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5823408" size="4" />
+		<layer id="1680" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5823416" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1682" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1681" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25559,8 +25541,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1683" name="Constant_715912" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 32, 1, 1" offset="5823412" size="10240" />
+		<layer id="1682" name="Constant_715862" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 32, 1, 1" offset="5823420" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -25570,7 +25552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1684" name="Convert_715913" type="Convert" version="opset1">
+		<layer id="1683" name="Convert_715863" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -25589,8 +25571,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1685" name="Constant_715914" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1, 1, 1" offset="5833652" size="1280" />
+		<layer id="1684" name="Constant_715864" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1, 1, 1" offset="5833660" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -25600,7 +25582,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1686" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1685" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25625,7 +25607,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1687" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
+		<layer id="1686" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25650,8 +25632,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1688" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5834932" size="1280" />
+		<layer id="1687" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5834940" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25661,7 +25643,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1689" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
+		<layer id="1688" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25678,7 +25660,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1859">
+				<port id="2" precision="FP32" names="1858">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25686,31 +25668,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1690" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836212" size="4" />
+		<layer id="1689" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1691" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836216" size="4" />
+		<layer id="1690" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836224" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1692" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836212" size="4" />
+		<layer id="1691" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1693" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836216" size="4" />
+		<layer id="1692" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836224" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1694" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1693" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25733,7 +25715,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1695" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="1694" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25750,7 +25732,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1860,x.97">
+				<port id="2" precision="FP32" names="1859,x.97">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25758,31 +25740,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1696" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836220" size="4" />
+		<layer id="1695" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1697" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836224" size="4" />
+		<layer id="1696" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1698" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836220" size="4" />
+		<layer id="1697" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1699" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836224" size="4" />
+		<layer id="1698" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1700" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1699" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25805,15 +25787,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1701" name="Constant_14312" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1700" name="Constant_14297" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1702" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
+		<layer id="1701" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25827,7 +25809,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1862">
+				<port id="2" precision="FP32" names="1861">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -25835,31 +25817,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1703" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836228" size="4" />
+		<layer id="1702" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1704" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836232" size="4" />
+		<layer id="1703" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1705" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836228" size="4" />
+		<layer id="1704" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1706" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836232" size="4" />
+		<layer id="1705" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1707" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1706" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25882,7 +25864,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1708" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
+		<layer id="1707" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25899,7 +25881,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1863,x.99">
+				<port id="2" precision="FP32" names="1862,x.99">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25907,31 +25889,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1709" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836236" size="4" />
+		<layer id="1708" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1710" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836240" size="4" />
+		<layer id="1709" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1711" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836236" size="4" />
+		<layer id="1710" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1712" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836240" size="4" />
+		<layer id="1711" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1713" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1712" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25954,8 +25936,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1714" name="Constant_51578" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="1713" name="Constant_51557" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -25965,7 +25947,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1715" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="1714" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -25982,7 +25964,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1864">
+				<port id="2" precision="FP32" names="1863">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -25990,31 +25972,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1716" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1715" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1717" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836244" size="4" />
+		<layer id="1716" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1718" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1717" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1719" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836244" size="4" />
+		<layer id="1718" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1720" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1719" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26037,15 +26019,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1721" name="Constant_14339" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1720" name="Constant_14324" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1722" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
+		<layer id="1721" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26055,6 +26037,42 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="I64">
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="1865">
+					<dim>-1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1722" name="Constant_51556" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1723" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>-1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</input>
@@ -26067,67 +26085,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1723" name="Constant_51577" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1724" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="1867">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1725" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1724" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1726" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836248" size="4" />
+		<layer id="1725" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1727" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1726" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1728" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836248" size="4" />
+		<layer id="1727" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1729" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1728" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26150,7 +26132,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1730" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
+		<layer id="1729" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -26168,7 +26150,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1731" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
+		<layer id="1730" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26185,7 +26167,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1868">
+				<port id="2" precision="FP32" names="1867">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -26193,31 +26175,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1732" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1731" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1733" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836252" size="4" />
+		<layer id="1732" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836260" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1734" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1733" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1735" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5836252" size="4" />
+		<layer id="1734" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5836260" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1736" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1735" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26240,7 +26222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1737" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="1736" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26257,7 +26239,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1869,x.101">
+				<port id="2" precision="FP32" names="1868,x.101">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -26265,8 +26247,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1738" name="Constant_51579" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5836256" size="1280" />
+		<layer id="1737" name="Constant_51558" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5836264" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -26276,7 +26258,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1739" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
+		<layer id="1738" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26293,7 +26275,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1873">
+				<port id="2" precision="FP32" names="1872">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -26301,8 +26283,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1740" name="Constant_51580" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="5837536" size="1280" />
+		<layer id="1739" name="Constant_51559" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="5837544" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -26312,7 +26294,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1741" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="1740" name="__module.network.fusion_module3.bg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26329,7 +26311,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1877,bg">
+				<port id="2" precision="FP32" names="1876,bg">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -26337,38 +26319,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1742" name="__module.network.fusion_module3/aten::where/Select_2" type="Select" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="BOOL">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>-1</dim>
-					<dim>320</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="2" precision="FP32">
-					<dim>-1</dim>
-					<dim>320</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="3" precision="FP32" names="1878">
-					<dim>-1</dim>
-					<dim>320</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1743" name="__module.network.fusion_module3/aten::where/Select_3" type="Select" version="opset1">
+		<layer id="1741" name="__module.network.fusion_module3/aten::where/Select_2" type="Select" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="BOOL">
@@ -26391,7 +26342,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1879,x.103">
+				<port id="3" precision="FP32" names="1877,x.103">
 					<dim>-1</dim>
 					<dim>320</dim>
 					<dim>-1</dim>
@@ -26399,31 +26350,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1744" name="__module.network.fusion_module3/aten::where/Select_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5838816" size="4" />
+		<layer id="1742" name="__module.network.fusion_module3/aten::where/Select_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5838824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1745" name="__module.network.fusion_module3/aten::where/Select_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5838820" size="4" />
+		<layer id="1743" name="__module.network.fusion_module3/aten::where/Select_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5838828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1746" name="__module.network.fusion_module3/aten::where/Select_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5838816" size="4" />
+		<layer id="1744" name="__module.network.fusion_module3/aten::where/Select_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5838824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1747" name="__module.network.fusion_module3/aten::where/Select_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5838820" size="4" />
+		<layer id="1745" name="__module.network.fusion_module3/aten::where/Select_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5838828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1748" name="__module.network.fusion_module3/aten::where/Select_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1746" name="__module.network.fusion_module3/aten::where/Select_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26446,8 +26397,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1749" name="Constant_715916" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 320, 1, 1" offset="5838824" size="20480" />
+		<layer id="1747" name="Constant_715866" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 320, 1, 1" offset="5838832" size="20480" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -26457,7 +26408,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1750" name="Convert_715917" type="Convert" version="opset1">
+		<layer id="1748" name="Convert_715867" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26476,8 +26427,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1751" name="Constant_715918" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="5859304" size="256" />
+		<layer id="1749" name="Constant_715868" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="5859312" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -26487,7 +26438,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1752" name="__module.network.decode_head.linear_c4/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1750" name="__module.network.decode_head.linear_c4/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26512,7 +26463,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1753" name="__module.network.decode_head.linear_c4/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1751" name="__module.network.decode_head.linear_c4/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26537,8 +26488,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1754" name="__module.network.decode_head.linear_c4/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="5859560" size="256" />
+		<layer id="1752" name="__module.network.decode_head.linear_c4/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="5859568" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -26548,7 +26499,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1755" name="__module.network.decode_head.linear_c4/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1753" name="__module.network.decode_head.linear_c4/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26565,7 +26516,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1911,input.419">
+				<port id="2" precision="FP32" names="1909,input.419">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -26573,31 +26524,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1756" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859816" size="4" />
+		<layer id="1754" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1757" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859820" size="4" />
+		<layer id="1755" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1758" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859816" size="4" />
+		<layer id="1756" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859824" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1759" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859820" size="4" />
+		<layer id="1757" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859828" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1760" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1758" name="__module.network.decode_head.linear_c4/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26620,23 +26571,23 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1761" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply" type="Const" version="opset1">
-			<data element_type="f32" shape="2" offset="5859824" size="8" />
+		<layer id="1759" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply" type="Const" version="opset1">
+			<data element_type="f32" shape="2" offset="5859832" size="8" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1762" name="Constant_14546" type="Const" version="opset1">
-			<data element_type="i32" shape="2" offset="5859832" size="8" />
+		<layer id="1760" name="Constant_14526" type="Const" version="opset1">
+			<data element_type="i32" shape="2" offset="5859840" size="8" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1763" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate" type="Interpolate" version="opset11">
+		<layer id="1761" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="pytorch_half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26653,7 +26604,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1913">
+				<port id="3" precision="FP32" names="1911">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -26661,31 +26612,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1764" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859840" size="4" />
+		<layer id="1762" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1765" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859844" size="4" />
+		<layer id="1763" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859852" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1766" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859840" size="4" />
+		<layer id="1764" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1767" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5859844" size="4" />
+		<layer id="1765" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5859852" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1768" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1766" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26708,7 +26659,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1769" name="__module.network.fusion_module2/aten::cat/Concat" type="Concat" version="opset1">
+		<layer id="1767" name="__module.network.fusion_module2/aten::cat/Concat" type="Concat" version="opset1">
 			<data axis="1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26725,7 +26676,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1275,input.371">
+				<port id="2" precision="FP32" names="1276,input.371">
 					<dim>-1</dim>
 					<dim>224</dim>
 					<dim>-1</dim>
@@ -26733,8 +26684,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1770" name="Constant_715920" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 224, 1, 1" offset="5859848" size="25088" />
+		<layer id="1768" name="Constant_715870" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 224, 1, 1" offset="5859856" size="25088" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -26744,7 +26695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1771" name="Convert_715921" type="Convert" version="opset1">
+		<layer id="1769" name="Convert_715871" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26763,8 +26714,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1772" name="Constant_715922" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="5884936" size="448" />
+		<layer id="1770" name="Constant_715872" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="5884944" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -26774,7 +26725,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1773" name="__module.network.fusion_module2.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1771" name="__module.network.fusion_module2.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26799,7 +26750,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1774" name="__module.network.fusion_module2.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1772" name="__module.network.fusion_module2.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26824,8 +26775,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1775" name="__module.network.fusion_module2.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="5885384" size="448" />
+		<layer id="1773" name="__module.network.fusion_module2.project/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="5885392" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -26835,7 +26786,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1776" name="__module.network.fusion_module2.project/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1774" name="__module.network.fusion_module2.project/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26852,7 +26803,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1282,input.373">
+				<port id="2" precision="FP32" names="1283,input.373">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -26860,31 +26811,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1777" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1775" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1778" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1776" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1779" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1777" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1780" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1778" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1781" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1779" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26907,8 +26858,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1782" name="Constant_715924" type="Const" version="opset1">
-			<data element_type="i8" shape="1, 112, 1, 1" offset="5885840" size="112" />
+		<layer id="1780" name="Constant_715874" type="Const" version="opset1">
+			<data element_type="i8" shape="1, 112, 1, 1" offset="5885848" size="112" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1</dim>
@@ -26918,7 +26869,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1783" name="Convert_715925" type="Convert" version="opset1">
+		<layer id="1781" name="Convert_715875" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26937,8 +26888,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1784" name="Constant_715926" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5885952" size="4" />
+		<layer id="1782" name="Constant_715876" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5885960" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -26948,7 +26899,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1785" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1783" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26973,7 +26924,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1786" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1784" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -26998,8 +26949,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1787" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5885956" size="4" />
+		<layer id="1785" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5885964" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -27009,7 +26960,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1788" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1786" name="__module.network.fusion_module2.generate_heat_map.sal_conv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27034,7 +26985,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1789" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid" type="Sigmoid" version="opset1">
+		<layer id="1787" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid" type="Sigmoid" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -27052,31 +27003,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1790" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1788" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1791" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885960" size="4" />
+		<layer id="1789" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1792" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1790" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1793" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885960" size="4" />
+		<layer id="1791" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1794" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1792" name="__module.network.fusion_module2/aten::sigmoid/Sigmoid/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27099,7 +27050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1795" name="Constant_51581" type="Const" version="opset1">
+		<layer id="1793" name="Constant_51560" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="4919648" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -27110,7 +27061,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1796" name="__module.network.fusion_module2/aten::ge/GreaterEqual" type="GreaterEqual" version="opset1">
+		<layer id="1794" name="__module.network.fusion_module2/aten::ge/GreaterEqual" type="GreaterEqual" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27127,7 +27078,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="BOOL" names="1292,foreground.1">
+				<port id="2" precision="BOOL" names="1292,is_foreground.1">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -27135,31 +27086,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1797" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1795" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1798" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1796" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1799" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1797" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1800" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1798" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1801" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1799" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27182,15 +27133,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1802" name="Constant_52690" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5885964" size="24" />
+		<layer id="1800" name="Constant_52668" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5885972" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1803" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
+		<layer id="1801" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27204,14 +27155,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1328,1452">
+				<port id="2" precision="FP32" names="1327,1452">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1804" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant" type="Const" version="opset1">
+		<layer id="1802" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant" type="Const" version="opset1">
 			<data element_type="i32" shape="3" offset="4919676" size="12" />
 			<output>
 				<port id="0" precision="I32">
@@ -27219,7 +27170,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1805" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose" type="Transpose" version="opset1">
+		<layer id="1803" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -27231,15 +27182,15 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1329,1453,x.21,x.41">
+				<port id="2" precision="FP32" names="1328,1453,x.21,x.41">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1806" name="Constant_715928" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="5885988" size="12544" />
+		<layer id="1804" name="Constant_715878" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="5885996" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -27247,7 +27198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1807" name="Convert_715929" type="Convert" version="opset1">
+		<layer id="1805" name="Convert_715879" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27262,8 +27213,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1808" name="Constant_715930" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="5898532" size="448" />
+		<layer id="1806" name="Constant_715880" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="5898540" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -27271,7 +27222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1809" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1807" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27290,7 +27241,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1810" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="1808" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="true" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27311,8 +27262,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1811" name="Constant_51582" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5898980" size="448" />
+		<layer id="1809" name="Constant_51561" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5898988" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -27321,7 +27272,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1812" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
+		<layer id="1810" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27336,38 +27287,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1338,x.23">
+				<port id="2" precision="FP32" names="1337,x.23">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1813" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899428" size="4" />
+		<layer id="1811" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899436" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1814" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899432" size="4" />
+		<layer id="1812" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1815" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899428" size="4" />
+		<layer id="1813" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899436" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1816" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899432" size="4" />
+		<layer id="1814" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1817" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1815" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27388,15 +27339,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1818" name="Constant_52691" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5899436" size="32" />
+		<layer id="1816" name="Constant_52669" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5899444" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1819" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
+		<layer id="1817" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27409,7 +27360,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1346">
+				<port id="2" precision="FP32" names="1345">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -27417,7 +27368,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1820" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
+		<layer id="1818" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -27425,7 +27376,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1821" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
+		<layer id="1819" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -27438,7 +27389,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1347,q.1">
+				<port id="2" precision="FP32" names="1346,q.1">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -27446,31 +27397,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1822" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1820" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1823" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1821" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1824" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1822" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1825" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1823" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1826" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1" type="FakeQuantize" version="opset1">
+		<layer id="1824" name="__module.network.fusion_module2/aten::mul/Multiply/fq_input_1" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27493,7 +27444,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1827" name="__module.network.fusion_module2/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="1825" name="__module.network.fusion_module2/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27510,7 +27461,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1294,input.375">
+				<port id="2" precision="FP32" names="1293,input.375">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -27518,31 +27469,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1828" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899468" size="4" />
+		<layer id="1826" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899476" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1829" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899472" size="4" />
+		<layer id="1827" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1830" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899468" size="4" />
+		<layer id="1828" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899476" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1831" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5899472" size="4" />
+		<layer id="1829" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5899480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1832" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1830" name="__module.network.fusion_module2/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27565,8 +27516,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1833" name="Constant_715932" type="Const" version="opset1">
-			<data element_type="i8" shape="121, 112, 1, 1" offset="5899476" size="13552" />
+		<layer id="1831" name="Constant_715882" type="Const" version="opset1">
+			<data element_type="i8" shape="121, 112, 1, 1" offset="5899484" size="13552" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>121</dim>
@@ -27576,7 +27527,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1834" name="Convert_715933" type="Convert" version="opset1">
+		<layer id="1832" name="Convert_715883" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27595,8 +27546,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1835" name="Constant_715934" type="Const" version="opset1">
-			<data element_type="f32" shape="121, 1, 1, 1" offset="5913028" size="484" />
+		<layer id="1833" name="Constant_715884" type="Const" version="opset1">
+			<data element_type="f32" shape="121, 1, 1, 1" offset="5913036" size="484" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>121</dim>
@@ -27606,7 +27557,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1836" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1834" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27631,7 +27582,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1837" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1835" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27656,8 +27607,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1838" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 121, 1, 1" offset="5913512" size="484" />
+		<layer id="1836" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 121, 1, 1" offset="5913520" size="484" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -27667,7 +27618,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1839" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1837" name="__module.network.fusion_module2.fg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27684,7 +27635,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1301,scores.1">
+				<port id="2" precision="FP32" names="1300,scores.1">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
@@ -27692,15 +27643,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1840" name="Constant_52692" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5913996" size="24" />
+		<layer id="1838" name="Constant_52670" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5914004" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1841" name="__module.network.fusion_module2/aten::flatten/Reshape" type="Reshape" version="opset1">
+		<layer id="1839" name="__module.network.fusion_module2/aten::flatten/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27714,14 +27665,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1302">
+				<port id="2" precision="FP32" names="1301">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1842" name="__module.network.fusion_module2/aten::softmax/Softmax" type="SoftMax" version="opset8">
+		<layer id="1840" name="__module.network.fusion_module2/aten::softmax/Softmax" type="SoftMax" version="opset8">
 			<data axis="-1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27731,38 +27682,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1303">
+				<port id="1" precision="FP32" names="1302">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1843" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1841" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1844" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914020" size="4" />
+		<layer id="1842" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1845" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1843" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1846" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914020" size="4" />
+		<layer id="1844" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1847" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1845" name="__module.network.fusion_module2/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27783,15 +27734,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1848" name="Constant_52693" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5885964" size="24" />
+		<layer id="1846" name="Constant_52671" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5885972" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1849" name="__module.network.fusion_module2/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="1847" name="__module.network.fusion_module2/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27805,14 +27756,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1304">
+				<port id="2" precision="FP32" names="1303">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1850" name="__module.network.fusion_module2/aten::matmul/MatMul" type="MatMul" version="opset1">
+		<layer id="1848" name="__module.network.fusion_module2/aten::matmul/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27827,38 +27778,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1306,x.25">
+				<port id="2" precision="FP32" names="1305,x.25">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1851" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914024" size="4" />
+		<layer id="1849" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1852" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914028" size="4" />
+		<layer id="1850" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1853" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914024" size="4" />
+		<layer id="1851" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1854" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5914028" size="4" />
+		<layer id="1852" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5914036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1855" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1853" name="__module.network.fusion_module2/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27879,8 +27830,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1856" name="Constant_715936" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="5914032" size="12544" />
+		<layer id="1854" name="Constant_715886" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="5914040" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -27888,7 +27839,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1857" name="Convert_715937" type="Convert" version="opset1">
+		<layer id="1855" name="Convert_715887" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27903,8 +27854,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1858" name="Constant_715938" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="5926576" size="448" />
+		<layer id="1856" name="Constant_715888" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="5926584" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -27912,7 +27863,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1859" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1857" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27931,7 +27882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1860" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
+		<layer id="1858" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27952,8 +27903,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1861" name="Constant_51583" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5927024" size="448" />
+		<layer id="1859" name="Constant_51562" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5927032" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -27962,7 +27913,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1862" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
+		<layer id="1860" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -27977,38 +27928,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1348,x.27">
+				<port id="2" precision="FP32" names="1347,x.27">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1863" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5927472" size="4" />
+		<layer id="1861" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5927480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1864" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5927476" size="4" />
+		<layer id="1862" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5927484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1865" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5927472" size="4" />
+		<layer id="1863" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5927480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1866" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5927476" size="4" />
+		<layer id="1864" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5927484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1867" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1865" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28029,15 +27980,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1868" name="Constant_52696" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5927480" size="32" />
+		<layer id="1866" name="Constant_52672" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5927488" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1869" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
+		<layer id="1867" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28050,7 +28001,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1356">
+				<port id="2" precision="FP32" names="1355">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>8</dim>
@@ -28058,7 +28009,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1870" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
+		<layer id="1868" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -28066,7 +28017,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1871" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
+		<layer id="1869" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -28079,7 +28030,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1357,k.1">
+				<port id="2" precision="FP32" names="1356,k.1">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>121</dim>
@@ -28087,8 +28038,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1872" name="Constant_715940" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="5927512" size="12544" />
+		<layer id="1870" name="Constant_715890" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="5927520" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -28096,7 +28047,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1873" name="Convert_715941" type="Convert" version="opset1">
+		<layer id="1871" name="Convert_715891" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28111,8 +28062,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1874" name="Constant_715942" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="5940056" size="448" />
+		<layer id="1872" name="Constant_715892" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="5940064" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -28120,7 +28071,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1875" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1873" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28139,7 +28090,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1876" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
+		<layer id="1874" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28160,8 +28111,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1877" name="Constant_51584" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5940504" size="448" />
+		<layer id="1875" name="Constant_51563" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5940512" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -28170,7 +28121,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1878" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
+		<layer id="1876" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28185,22 +28136,22 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1358,x.29">
+				<port id="2" precision="FP32" names="1357,x.29">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1879" name="Constant_52697" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5927480" size="32" />
+		<layer id="1877" name="Constant_52673" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5927488" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1880" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
+		<layer id="1878" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28213,7 +28164,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1366">
+				<port id="2" precision="FP32" names="1365">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>8</dim>
@@ -28221,7 +28172,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1881" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
+		<layer id="1879" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -28229,7 +28180,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1882" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
+		<layer id="1880" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -28242,7 +28193,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1367,v.1">
+				<port id="2" precision="FP32" names="1366,v.1">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>121</dim>
@@ -28250,7 +28201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1883" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
+		<layer id="1881" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
 			<data causal="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28273,7 +28224,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1368">
+				<port id="3" precision="FP32" names="1367">
 					<dim>-1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -28281,31 +28232,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1884" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5940952" size="4" />
+		<layer id="1882" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5940960" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1885" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5940956" size="4" />
+		<layer id="1883" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5940964" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1886" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5940952" size="4" />
+		<layer id="1884" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5940960" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1887" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5940956" size="4" />
+		<layer id="1885" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5940964" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1888" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1886" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28328,7 +28279,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1889" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
+		<layer id="1887" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -28336,7 +28287,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1890" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
+		<layer id="1888" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -28349,7 +28300,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1369">
+				<port id="2" precision="FP32" names="1368">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>8</dim>
@@ -28357,15 +28308,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1891" name="Constant_52698" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5940960" size="24" />
+		<layer id="1889" name="Constant_52674" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5940968" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1892" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="1890" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28379,15 +28330,15 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1370,input.379">
+				<port id="2" precision="FP32" names="1369,input.379">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1893" name="Constant_715944" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="5940984" size="12544" />
+		<layer id="1891" name="Constant_715894" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="5940992" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -28395,7 +28346,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1894" name="Convert_715945" type="Convert" version="opset1">
+		<layer id="1892" name="Convert_715895" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28410,8 +28361,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1895" name="Constant_715946" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="5953528" size="448" />
+		<layer id="1893" name="Constant_715896" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="5953536" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -28419,7 +28370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1896" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1894" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28438,7 +28389,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1897" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="1895" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28459,8 +28410,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1898" name="Constant_51585" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5953976" size="448" />
+		<layer id="1896" name="Constant_51564" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5953984" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -28469,7 +28420,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1899" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
+		<layer id="1897" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28484,38 +28435,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1373">
+				<port id="2" precision="FP32" names="1372">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1900" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954424" size="4" />
+		<layer id="1898" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954432" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1901" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954428" size="4" />
+		<layer id="1899" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954436" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1902" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954424" size="4" />
+		<layer id="1900" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954432" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1903" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954428" size="4" />
+		<layer id="1901" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954436" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1904" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1902" name="__module.network.fusion_module2.fg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28536,7 +28487,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1905" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="1903" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28551,38 +28502,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1374,input.381">
+				<port id="2" precision="FP32" names="1373,input.381">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1906" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954432" size="4" />
+		<layer id="1904" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1907" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954436" size="4" />
+		<layer id="1905" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1908" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954432" size="4" />
+		<layer id="1906" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1909" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5954436" size="4" />
+		<layer id="1907" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5954444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1910" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1908" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28603,7 +28554,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1911" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
+		<layer id="1909" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
 			<data element_type="i32" shape="1" offset="5349556" size="4" />
 			<output>
 				<port id="0" precision="I32">
@@ -28611,7 +28562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1912" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
+		<layer id="1910" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
 			<data eps="9.9999997473787516e-06" normalize_variance="true" eps_mode="INSIDE_SQRT" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28631,8 +28582,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1913" name="Constant_51586" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5954440" size="448" />
+		<layer id="1911" name="Constant_51565" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5954448" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -28641,7 +28592,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1914" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
+		<layer id="1912" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28663,8 +28614,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1915" name="Constant_51587" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="5954888" size="448" />
+		<layer id="1913" name="Constant_51566" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="5954896" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -28673,7 +28624,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1916" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
+		<layer id="1914" name="__module.network.fusion_module2.fg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28688,14 +28639,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1378,normed.1">
+				<port id="2" precision="FP32" names="1377,normed.1">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1917" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
+		<layer id="1915" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
 			<data element_type="i32" shape="3" offset="4919676" size="12" />
 			<output>
 				<port id="0" precision="I32">
@@ -28703,7 +28654,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1918" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
+		<layer id="1916" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -28715,14 +28666,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1379">
+				<port id="2" precision="FP32" names="1378">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1919" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/ShapeOf" type="ShapeOf" version="opset3">
+		<layer id="1917" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::flatten/ShapeOf" type="ShapeOf" version="opset3">
 			<data output_type="i32" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28738,7 +28689,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1920" name="Convert_52639" type="Convert" version="opset1">
+		<layer id="1918" name="Convert_52617" type="Convert" version="opset1">
 			<data destination_type="i64" />
 			<input>
 				<port id="0" precision="I32">
@@ -28751,7 +28702,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1921" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
+		<layer id="1919" name="__module.network.fusion_module2.fg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
 			<data special_zero="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28764,7 +28715,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1385">
+				<port id="2" precision="FP32" names="1384">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -28772,7 +28723,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1922" name="__module.network.fusion_module2/aten::where/Select" type="Select" version="opset1">
+		<layer id="1920" name="__module.network.fusion_module2/aten::where/Select" type="Select" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="BOOL">
@@ -28795,7 +28746,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1386,x.31">
+				<port id="3" precision="FP32" names="1385,x.31">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -28803,31 +28754,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1923" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1921" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5955344" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1924" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1922" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5955348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1925" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="1923" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5955344" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1926" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="1924" name="__module.network.fusion_module2/aten::where/Select/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5955348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1927" name="__module.network.fusion_module2/aten::where/Select/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1925" name="__module.network.fusion_module2/aten::where/Select/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28850,8 +28801,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1928" name="Constant_715948" type="Const" version="opset1">
-			<data element_type="i8" shape="248, 112, 1, 1" offset="5955336" size="27776" />
+		<layer id="1926" name="Constant_715898" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 112, 1, 1" offset="5955352" size="27776" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>248</dim>
@@ -28861,7 +28812,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1929" name="Convert_715949" type="Convert" version="opset1">
+		<layer id="1927" name="Convert_715899" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28880,8 +28831,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1930" name="Constant_715950" type="Const" version="opset1">
-			<data element_type="f32" shape="248, 1, 1, 1" offset="5983112" size="992" />
+		<layer id="1928" name="Constant_715900" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1" offset="5983128" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>248</dim>
@@ -28891,7 +28842,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1931" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1929" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28916,7 +28867,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1932" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="1930" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28941,8 +28892,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1933" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="5984104" size="992" />
+		<layer id="1931" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="5984120" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -28952,7 +28903,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1934" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1932" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -28969,7 +28920,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1408,input.383">
+				<port id="2" precision="FP32" names="1407,input.383">
 					<dim>-1</dim>
 					<dim>248</dim>
 					<dim>-1</dim>
@@ -28977,8 +28928,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1935" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="248, 1, 1, 3, 3" offset="5985096" size="8928" />
+		<layer id="1933" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 3, 3" offset="5985112" size="8928" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>248</dim>
@@ -28989,7 +28940,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1936" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
+		<layer id="1934" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29015,8 +28966,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1937" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="5994024" size="992" />
+		<layer id="1935" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="5994040" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -29026,7 +28977,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1938" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="1936" name="__module.network.fusion_module2.fg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29043,7 +28994,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1416,input.385">
+				<port id="2" precision="FP32" names="1415,input.385">
 					<dim>-1</dim>
 					<dim>248</dim>
 					<dim>-1</dim>
@@ -29051,7 +29002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1939" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="1937" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -29061,7 +29012,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1417,x.33">
+				<port id="1" precision="FP32" names="1416,x.33">
 					<dim>-1</dim>
 					<dim>248</dim>
 					<dim>-1</dim>
@@ -29069,31 +29020,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1940" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1938" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1941" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5995016" size="4" />
+		<layer id="1939" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5995032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1942" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1940" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1943" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5995016" size="4" />
+		<layer id="1941" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5995032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1944" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1942" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29116,8 +29067,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1945" name="Constant_715952" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 248, 1, 1" offset="5995020" size="27776" />
+		<layer id="1943" name="Constant_715902" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 248, 1, 1" offset="5995036" size="27776" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -29127,7 +29078,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1946" name="Convert_715953" type="Convert" version="opset1">
+		<layer id="1944" name="Convert_715903" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -29146,8 +29097,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1947" name="Constant_715954" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="6022796" size="448" />
+		<layer id="1945" name="Constant_715904" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="6022812" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -29157,7 +29108,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1948" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1946" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29182,7 +29133,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1949" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
+		<layer id="1947" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29207,8 +29158,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1950" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6023244" size="448" />
+		<layer id="1948" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6023260" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -29218,7 +29169,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1951" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
+		<layer id="1949" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29235,7 +29186,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1426">
+				<port id="2" precision="FP32" names="1425">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29243,31 +29194,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1952" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023692" size="4" />
+		<layer id="1950" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1953" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023696" size="4" />
+		<layer id="1951" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1954" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023692" size="4" />
+		<layer id="1952" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1955" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023696" size="4" />
+		<layer id="1953" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1956" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1954" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29290,7 +29241,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1957" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="1955" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29307,7 +29258,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1427,x.35">
+				<port id="2" precision="FP32" names="1426,x.35">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29315,31 +29266,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1958" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023700" size="4" />
+		<layer id="1956" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1959" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023704" size="4" />
+		<layer id="1957" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1960" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023700" size="4" />
+		<layer id="1958" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1961" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023704" size="4" />
+		<layer id="1959" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1962" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1960" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29362,15 +29313,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1963" name="Constant_10338" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1961" name="Constant_10332" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1964" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
+		<layer id="1962" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29384,7 +29335,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1429">
+				<port id="2" precision="FP32" names="1428">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -29392,31 +29343,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1965" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023708" size="4" />
+		<layer id="1963" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1966" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023712" size="4" />
+		<layer id="1964" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1967" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023708" size="4" />
+		<layer id="1965" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1968" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023712" size="4" />
+		<layer id="1966" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1969" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1967" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29439,7 +29390,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1970" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
+		<layer id="1968" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29456,7 +29407,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1430,x.37">
+				<port id="2" precision="FP32" names="1429,x.37">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29464,31 +29415,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1971" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023716" size="4" />
+		<layer id="1969" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1972" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023720" size="4" />
+		<layer id="1970" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1973" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023716" size="4" />
+		<layer id="1971" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1974" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023720" size="4" />
+		<layer id="1972" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1975" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1973" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29511,8 +29462,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1976" name="Constant_51589" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="1974" name="Constant_51568" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -29522,7 +29473,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1977" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="1975" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29539,7 +29490,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1431">
+				<port id="2" precision="FP32" names="1430">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29547,31 +29498,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1978" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1976" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1979" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023724" size="4" />
+		<layer id="1977" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1980" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1978" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1981" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023724" size="4" />
+		<layer id="1979" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1982" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1980" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29594,15 +29545,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1983" name="Constant_10365" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="1981" name="Constant_10359" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1984" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
+		<layer id="1982" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29612,6 +29563,42 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="I64">
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="1432">
+					<dim>-1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1983" name="Constant_51567" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1984" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>-1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</input>
@@ -29624,67 +29611,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1985" name="Constant_51588" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1986" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="1434">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1987" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1985" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1988" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023728" size="4" />
+		<layer id="1986" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1989" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1987" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1990" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023728" size="4" />
+		<layer id="1988" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1991" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1989" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29707,7 +29658,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1992" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
+		<layer id="1990" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -29725,7 +29676,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1993" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
+		<layer id="1991" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29742,7 +29693,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1435">
+				<port id="2" precision="FP32" names="1434">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -29750,31 +29701,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1994" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1992" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1995" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023732" size="4" />
+		<layer id="1993" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023748" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1996" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1994" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1997" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6023732" size="4" />
+		<layer id="1995" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6023748" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1998" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1996" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29797,7 +29748,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1999" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="1997" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29814,7 +29765,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1436,x.39">
+				<port id="2" precision="FP32" names="1435,x.39">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29822,8 +29773,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2000" name="Constant_51590" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6023736" size="448" />
+		<layer id="1998" name="Constant_51569" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6023752" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -29833,7 +29784,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2001" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
+		<layer id="1999" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29850,7 +29801,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1440">
+				<port id="2" precision="FP32" names="1439">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29858,8 +29809,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2002" name="Constant_51591" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6024184" size="448" />
+		<layer id="2000" name="Constant_51570" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6024200" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -29869,7 +29820,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2003" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="2001" name="__module.network.fusion_module2.fg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29886,7 +29837,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1444,fg.1">
+				<port id="2" precision="FP32" names="1443,fg.1">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -29894,35 +29845,17 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2004" name="Constant_51592" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="4919648" size="4" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="2005" name="__module.network.fusion_module2/aten::lt/Less" type="Less" version="opset1">
-			<data auto_broadcast="numpy" />
+		<layer id="2002" name="__module.network.fusion_module2/aten::bitwise_not/BitwiseNot" type="BitwiseNot" version="opset13">
 			<input>
-				<port id="0" precision="FP32">
+				<port id="0" precision="BOOL">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="BOOL" names="1293,background.1">
+				<port id="1" precision="BOOL" names="1444">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -29930,8 +29863,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2006" name="Constant_715956" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="6024632" size="12544" />
+		<layer id="2003" name="Constant_715906" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="6024648" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -29939,7 +29872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2007" name="Convert_715957" type="Convert" version="opset1">
+		<layer id="2004" name="Convert_715907" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -29954,8 +29887,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2008" name="Constant_715958" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="6037176" size="448" />
+		<layer id="2005" name="Constant_715908" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="6037192" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -29963,7 +29896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2009" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2006" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -29982,7 +29915,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2010" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="2007" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="true" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30003,8 +29936,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2011" name="Constant_51593" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6037624" size="448" />
+		<layer id="2008" name="Constant_51571" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6037640" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -30013,7 +29946,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2012" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
+		<layer id="2009" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30035,31 +29968,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2013" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038072" size="4" />
+		<layer id="2010" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2014" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038076" size="4" />
+		<layer id="2011" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2015" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038072" size="4" />
+		<layer id="2012" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2016" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038076" size="4" />
+		<layer id="2013" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2017" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2014" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30080,15 +30013,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2018" name="Constant_52699" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5899436" size="32" />
+		<layer id="2015" name="Constant_52675" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5899444" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2019" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
+		<layer id="2016" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30109,7 +30042,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2020" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
+		<layer id="2017" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_1" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -30117,7 +30050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2021" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
+		<layer id="2018" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_1" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -30138,8 +30071,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2022" name="Constant_51594" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="2019" name="Constant_51572" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -30149,7 +30082,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2023" name="__module.network.fusion_module2/aten::rsub/Subtract" type="Subtract" version="opset1">
+		<layer id="2020" name="__module.network.fusion_module2/aten::rsub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30166,7 +30099,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1307">
+				<port id="2" precision="FP32" names="1306">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -30174,31 +30107,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2024" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2021" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2025" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038080" size="4" />
+		<layer id="2022" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2026" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2023" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2027" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038080" size="4" />
+		<layer id="2024" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2028" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2025" name="__module.network.fusion_module2/aten::rsub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30221,31 +30154,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2029" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="2026" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2030" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="2027" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2031" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885832" size="4" />
+		<layer id="2028" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2032" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="5885836" size="4" />
+		<layer id="2029" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="5885844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2033" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1" type="FakeQuantize" version="opset1">
+		<layer id="2030" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_input_1" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30268,7 +30201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2034" name="__module.network.fusion_module2/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2031" name="__module.network.fusion_module2/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30285,7 +30218,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1308,input.377">
+				<port id="2" precision="FP32" names="1307,input.377">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -30293,31 +30226,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2035" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038084" size="4" />
+		<layer id="2032" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2036" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038088" size="4" />
+		<layer id="2033" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2037" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038084" size="4" />
+		<layer id="2034" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2038" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6038088" size="4" />
+		<layer id="2035" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6038104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2039" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2036" name="__module.network.fusion_module2/aten::mul/Multiply_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30340,8 +30273,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2040" name="Constant_715960" type="Const" version="opset1">
-			<data element_type="i8" shape="121, 112, 1, 1" offset="6038092" size="13552" />
+		<layer id="2037" name="Constant_715910" type="Const" version="opset1">
+			<data element_type="i8" shape="121, 112, 1, 1" offset="6038108" size="13552" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>121</dim>
@@ -30351,7 +30284,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2041" name="Convert_715961" type="Convert" version="opset1">
+		<layer id="2038" name="Convert_715911" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30370,8 +30303,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2042" name="Constant_715962" type="Const" version="opset1">
-			<data element_type="f32" shape="121, 1, 1, 1" offset="6051644" size="484" />
+		<layer id="2039" name="Constant_715912" type="Const" version="opset1">
+			<data element_type="f32" shape="121, 1, 1, 1" offset="6051660" size="484" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>121</dim>
@@ -30381,7 +30314,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2043" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2040" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30406,7 +30339,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2044" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2041" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30431,8 +30364,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2045" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 121, 1, 1" offset="6052128" size="484" />
+		<layer id="2042" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 121, 1, 1" offset="6052144" size="484" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -30442,7 +30375,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2046" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2043" name="__module.network.fusion_module2.bg_soft_weights/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30459,7 +30392,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1315,scores.3">
+				<port id="2" precision="FP32" names="1314,scores.3">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
@@ -30467,15 +30400,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2047" name="Constant_52694" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5913996" size="24" />
+		<layer id="2044" name="Constant_52676" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5914004" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2048" name="__module.network.fusion_module2/aten::flatten/Reshape_2" type="Reshape" version="opset1">
+		<layer id="2045" name="__module.network.fusion_module2/aten::flatten/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30489,14 +30422,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1316">
+				<port id="2" precision="FP32" names="1315">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2049" name="__module.network.fusion_module2/aten::softmax/Softmax_1" type="SoftMax" version="opset8">
+		<layer id="2046" name="__module.network.fusion_module2/aten::softmax/Softmax_1" type="SoftMax" version="opset8">
 			<data axis="-1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30506,38 +30439,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1317">
+				<port id="1" precision="FP32" names="1316">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2050" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2047" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2051" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052612" size="4" />
+		<layer id="2048" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2052" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2049" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2053" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052612" size="4" />
+		<layer id="2050" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2054" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2051" name="__module.network.fusion_module2/aten::softmax/Softmax_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30558,15 +30491,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2055" name="Constant_52695" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5885964" size="24" />
+		<layer id="2052" name="Constant_52677" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5885972" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2056" name="__module.network.fusion_module2/aten::flatten/Reshape_3" type="Reshape" version="opset1">
+		<layer id="2053" name="__module.network.fusion_module2/aten::flatten/Reshape_3" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30580,14 +30513,14 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1318">
+				<port id="2" precision="FP32" names="1317">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2057" name="__module.network.fusion_module2/aten::matmul/MatMul_1" type="MatMul" version="opset1">
+		<layer id="2054" name="__module.network.fusion_module2/aten::matmul/MatMul_1" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30602,38 +30535,38 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1320,x.45">
+				<port id="2" precision="FP32" names="1319,x.45">
 					<dim>-1</dim>
 					<dim>121</dim>
 					<dim>112</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2058" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052616" size="4" />
+		<layer id="2055" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052632" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2059" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052620" size="4" />
+		<layer id="2056" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052636" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2060" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052616" size="4" />
+		<layer id="2057" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052632" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2061" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6052620" size="4" />
+		<layer id="2058" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6052636" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2062" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2059" name="__module.network.fusion_module2/aten::matmul/MatMul_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30654,8 +30587,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2063" name="Constant_715964" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="6052624" size="12544" />
+		<layer id="2060" name="Constant_715914" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="6052640" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -30663,7 +30596,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2064" name="Convert_715965" type="Convert" version="opset1">
+		<layer id="2061" name="Convert_715915" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30678,8 +30611,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2065" name="Constant_715966" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="6065168" size="448" />
+		<layer id="2062" name="Constant_715916" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="6065184" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -30687,7 +30620,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2066" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2063" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30706,7 +30639,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2067" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
+		<layer id="2064" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_1" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30727,8 +30660,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2068" name="Constant_51595" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6065616" size="448" />
+		<layer id="2065" name="Constant_51573" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6065632" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -30737,7 +30670,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2069" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
+		<layer id="2066" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30759,31 +30692,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2070" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6066064" size="4" />
+		<layer id="2067" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6066080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2071" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6066068" size="4" />
+		<layer id="2068" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6066084" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2072" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6066064" size="4" />
+		<layer id="2069" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6066080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2073" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6066068" size="4" />
+		<layer id="2070" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6066084" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2074" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2071" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30804,15 +30737,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2075" name="Constant_52700" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5927480" size="32" />
+		<layer id="2072" name="Constant_52678" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5927488" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2076" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
+		<layer id="2073" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30833,7 +30766,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2077" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
+		<layer id="2074" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_2" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -30841,7 +30774,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2078" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
+		<layer id="2075" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_2" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -30862,8 +30795,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2079" name="Constant_715968" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="6066072" size="12544" />
+		<layer id="2076" name="Constant_715918" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="6066088" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -30871,7 +30804,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2080" name="Convert_715969" type="Convert" version="opset1">
+		<layer id="2077" name="Convert_715919" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30886,8 +30819,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2081" name="Constant_715970" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="6078616" size="448" />
+		<layer id="2078" name="Constant_715920" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="6078632" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -30895,7 +30828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2082" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2079" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_2/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30914,7 +30847,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2083" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
+		<layer id="2080" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/MatMul_2" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30935,8 +30868,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2084" name="Constant_51596" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6079064" size="448" />
+		<layer id="2081" name="Constant_51574" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6079080" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -30945,7 +30878,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2085" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
+		<layer id="2082" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::linear/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30967,15 +30900,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2086" name="Constant_52701" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="5927480" size="32" />
+		<layer id="2083" name="Constant_52679" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="5927488" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2087" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
+		<layer id="2084" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -30996,7 +30929,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2088" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
+		<layer id="2085" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_3" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -31004,7 +30937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2089" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
+		<layer id="2086" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_3" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -31025,7 +30958,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2090" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
+		<layer id="2087" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention" type="ScaledDotProductAttention" version="opset13">
 			<data causal="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31056,31 +30989,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2091" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6079512" size="4" />
+		<layer id="2088" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6079528" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2092" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6079516" size="4" />
+		<layer id="2089" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6079532" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2093" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6079512" size="4" />
+		<layer id="2090" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6079528" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2094" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6079516" size="4" />
+		<layer id="2091" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6079532" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2095" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2092" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::scaled_dot_product_attention/ScaledDotProductAttention/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31103,7 +31036,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2096" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
+		<layer id="2093" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_4" type="Const" version="opset1">
 			<data element_type="i32" shape="4" offset="5024688" size="16" />
 			<output>
 				<port id="0" precision="I32">
@@ -31111,7 +31044,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2097" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
+		<layer id="2094" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_4" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -31132,15 +31065,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2098" name="Constant_52702" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="5940960" size="24" />
+		<layer id="2095" name="Constant_52680" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="5940968" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2099" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="2096" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31161,8 +31094,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2100" name="Constant_715972" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 112" offset="6079520" size="12544" />
+		<layer id="2097" name="Constant_715922" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 112" offset="6079536" size="12544" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -31170,7 +31103,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2101" name="Convert_715973" type="Convert" version="opset1">
+		<layer id="2098" name="Convert_715923" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31185,8 +31118,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2102" name="Constant_715974" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1" offset="6092064" size="448" />
+		<layer id="2099" name="Constant_715924" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1" offset="6092080" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -31194,7 +31127,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2103" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2100" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31213,7 +31146,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2104" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
+		<layer id="2101" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31234,8 +31167,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2105" name="Constant_51597" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6092512" size="448" />
+		<layer id="2102" name="Constant_51575" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6092528" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31244,7 +31177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2106" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
+		<layer id="2103" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31266,31 +31199,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2107" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092960" size="4" />
+		<layer id="2104" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092976" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2108" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092964" size="4" />
+		<layer id="2105" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2109" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092960" size="4" />
+		<layer id="2106" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092976" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2110" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092964" size="4" />
+		<layer id="2107" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2111" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2108" name="__module.network.fusion_module2.bg_self_attention_layers.0.self_attn.out_proj/aten::linear/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31311,7 +31244,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2112" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2109" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31333,31 +31266,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2113" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092968" size="4" />
+		<layer id="2110" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092984" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2114" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092972" size="4" />
+		<layer id="2111" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2115" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092968" size="4" />
+		<layer id="2112" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092984" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2116" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6092972" size="4" />
+		<layer id="2113" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6092988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2117" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2114" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31378,7 +31311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2118" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
+		<layer id="2115" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply" type="Const" version="opset1">
 			<data element_type="i32" shape="1" offset="5349556" size="4" />
 			<output>
 				<port id="0" precision="I32">
@@ -31386,7 +31319,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2119" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
+		<layer id="2116" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/MVN" type="MVN" version="opset6">
 			<data eps="9.9999997473787516e-06" normalize_variance="true" eps_mode="INSIDE_SQRT" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31406,8 +31339,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2120" name="Constant_51598" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6092976" size="448" />
+		<layer id="2117" name="Constant_51576" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6092992" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31416,7 +31349,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2121" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2118" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31438,8 +31371,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2122" name="Constant_51599" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 112" offset="6093424" size="448" />
+		<layer id="2119" name="Constant_51577" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 112" offset="6093440" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31448,7 +31381,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2123" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
+		<layer id="2120" name="__module.network.fusion_module2.bg_self_attention_layers.0.norm/aten::layer_norm/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31470,7 +31403,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2124" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
+		<layer id="2121" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Constant_5" type="Const" version="opset1">
 			<data element_type="i32" shape="3" offset="4919676" size="12" />
 			<output>
 				<port id="0" precision="I32">
@@ -31478,7 +31411,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2125" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
+		<layer id="2122" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::transpose/Transpose_5" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -31497,7 +31430,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2126" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
+		<layer id="2123" name="__module.network.fusion_module2.bg_self_attention_layers.0/aten::view/Reshape_3" type="Reshape" version="opset1">
 			<data special_zero="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31518,7 +31451,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2127" name="__module.network.fusion_module2/aten::where/Select_1" type="Select" version="opset1">
+		<layer id="2124" name="__module.network.fusion_module2/aten::where/Select_1" type="Select" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="BOOL">
@@ -31549,31 +31482,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2128" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6093872" size="4" />
+		<layer id="2125" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6093888" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2129" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6093876" size="4" />
+		<layer id="2126" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6093892" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2130" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6093872" size="4" />
+		<layer id="2127" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6093888" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2131" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6093876" size="4" />
+		<layer id="2128" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6093892" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2132" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2129" name="__module.network.fusion_module2/aten::where/Select_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31596,8 +31529,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2133" name="Constant_715976" type="Const" version="opset1">
-			<data element_type="i8" shape="320, 112, 1, 1" offset="6093880" size="35840" />
+		<layer id="2130" name="Constant_715926" type="Const" version="opset1">
+			<data element_type="i8" shape="320, 112, 1, 1" offset="6093896" size="35840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>320</dim>
@@ -31607,7 +31540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2134" name="Convert_715977" type="Convert" version="opset1">
+		<layer id="2131" name="Convert_715927" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31626,8 +31559,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2135" name="Constant_715978" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1, 1, 1" offset="6129720" size="1280" />
+		<layer id="2132" name="Constant_715928" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1, 1, 1" offset="6129736" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -31637,7 +31570,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2136" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2133" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31662,7 +31595,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2137" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2134" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31687,8 +31620,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2138" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="6131000" size="1280" />
+		<layer id="2135" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="6131016" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31698,7 +31631,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2139" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2136" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31723,8 +31656,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2140" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="320, 1, 1, 3, 3" offset="6132280" size="11520" />
+		<layer id="2137" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="320, 1, 1, 3, 3" offset="6132296" size="11520" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>320</dim>
@@ -31735,7 +31668,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2141" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
+		<layer id="2138" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31761,8 +31694,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2142" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 320, 1, 1" offset="6143800" size="1280" />
+		<layer id="2139" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 320, 1, 1" offset="6143816" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31772,7 +31705,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2143" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2140" name="__module.network.fusion_module2.bg_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31797,7 +31730,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2144" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2141" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -31815,31 +31748,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2145" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2142" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2146" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6145080" size="4" />
+		<layer id="2143" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6145096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2147" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2144" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2148" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6145080" size="4" />
+		<layer id="2145" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6145096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2149" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2146" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31862,8 +31795,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2150" name="Constant_715980" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 320, 1, 1" offset="6145084" size="35840" />
+		<layer id="2147" name="Constant_715930" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 320, 1, 1" offset="6145100" size="35840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -31873,7 +31806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2151" name="Convert_715981" type="Convert" version="opset1">
+		<layer id="2148" name="Convert_715931" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31892,8 +31825,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2152" name="Constant_715982" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="6180924" size="448" />
+		<layer id="2149" name="Constant_715932" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="6180940" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -31903,7 +31836,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2153" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2150" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31928,7 +31861,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2154" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
+		<layer id="2151" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31953,8 +31886,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2155" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6181372" size="448" />
+		<layer id="2152" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6181388" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -31964,7 +31897,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2156" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
+		<layer id="2153" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -31989,31 +31922,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2157" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181820" size="4" />
+		<layer id="2154" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2158" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181824" size="4" />
+		<layer id="2155" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2159" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181820" size="4" />
+		<layer id="2156" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2160" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181824" size="4" />
+		<layer id="2157" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181840" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2161" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2158" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32036,7 +31969,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2162" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2159" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32061,31 +31994,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2163" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181828" size="4" />
+		<layer id="2160" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2164" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181832" size="4" />
+		<layer id="2161" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2165" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181828" size="4" />
+		<layer id="2162" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181844" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2166" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181832" size="4" />
+		<layer id="2163" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181848" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2167" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2164" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32108,15 +32041,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2168" name="Constant_11486" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2165" name="Constant_11481" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2169" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
+		<layer id="2166" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32138,31 +32071,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2170" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181836" size="4" />
+		<layer id="2167" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181852" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2171" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181840" size="4" />
+		<layer id="2168" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181856" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2172" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181836" size="4" />
+		<layer id="2169" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181852" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2173" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181840" size="4" />
+		<layer id="2170" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181856" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2174" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2171" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32185,7 +32118,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2175" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
+		<layer id="2172" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32210,31 +32143,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2176" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181844" size="4" />
+		<layer id="2173" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2177" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181848" size="4" />
+		<layer id="2174" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2178" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181844" size="4" />
+		<layer id="2175" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2179" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181848" size="4" />
+		<layer id="2176" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2180" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2177" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32257,8 +32190,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2181" name="Constant_51601" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="2178" name="Constant_51579" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -32268,7 +32201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2182" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="2179" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32293,31 +32226,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2183" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2180" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2184" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181852" size="4" />
+		<layer id="2181" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2185" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2182" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2186" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181852" size="4" />
+		<layer id="2183" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181868" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2187" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2184" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32340,15 +32273,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2188" name="Constant_11513" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2185" name="Constant_11508" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2189" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
+		<layer id="2186" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32370,8 +32303,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2190" name="Constant_51600" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
+		<layer id="2187" name="Constant_51578" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -32381,7 +32314,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2191" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
+		<layer id="2188" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32406,31 +32339,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2192" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2189" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2193" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181856" size="4" />
+		<layer id="2190" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2194" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2191" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2195" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181856" size="4" />
+		<layer id="2192" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181872" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2196" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2193" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32453,7 +32386,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2197" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
+		<layer id="2194" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -32471,7 +32404,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2198" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
+		<layer id="2195" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32496,31 +32429,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2199" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2196" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2200" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181860" size="4" />
+		<layer id="2197" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181876" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2201" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2198" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2202" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6181860" size="4" />
+		<layer id="2199" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6181876" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2203" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2200" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32543,7 +32476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2204" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2201" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32568,8 +32501,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2205" name="Constant_51602" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6181864" size="448" />
+		<layer id="2202" name="Constant_51580" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6181880" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -32579,7 +32512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2206" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
+		<layer id="2203" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32604,8 +32537,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2207" name="Constant_51603" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="6182312" size="448" />
+		<layer id="2204" name="Constant_51581" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="6182328" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -32615,7 +32548,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2208" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="2205" name="__module.network.fusion_module2.bg_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32640,7 +32573,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2209" name="__module.network.fusion_module2/aten::where/Select_2" type="Select" version="opset1">
+		<layer id="2206" name="__module.network.fusion_module2/aten::where/Select_2" type="Select" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="BOOL">
@@ -32663,7 +32596,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1569">
+				<port id="3" precision="FP32" names="1569,x.105">
 					<dim>-1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -32671,62 +32604,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2210" name="__module.network.fusion_module2/aten::where/Select_3" type="Select" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="BOOL">
-					<dim>-1</dim>
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>-1</dim>
-					<dim>112</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="2" precision="FP32">
-					<dim>-1</dim>
-					<dim>112</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="3" precision="FP32" names="1570,x.105">
-					<dim>-1</dim>
-					<dim>112</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="2211" name="__module.network.fusion_module2/aten::where/Select_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6182760" size="4" />
+		<layer id="2207" name="__module.network.fusion_module2/aten::where/Select_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6182776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2212" name="__module.network.fusion_module2/aten::where/Select_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6182764" size="4" />
+		<layer id="2208" name="__module.network.fusion_module2/aten::where/Select_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6182780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2213" name="__module.network.fusion_module2/aten::where/Select_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6182760" size="4" />
+		<layer id="2209" name="__module.network.fusion_module2/aten::where/Select_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6182776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2214" name="__module.network.fusion_module2/aten::where/Select_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6182764" size="4" />
+		<layer id="2210" name="__module.network.fusion_module2/aten::where/Select_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6182780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2215" name="__module.network.fusion_module2/aten::where/Select_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2211" name="__module.network.fusion_module2/aten::where/Select_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32749,8 +32651,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2216" name="Constant_715984" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 112, 1, 1" offset="6182768" size="7168" />
+		<layer id="2212" name="Constant_715934" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 112, 1, 1" offset="6182784" size="7168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -32760,7 +32662,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2217" name="Convert_715985" type="Convert" version="opset1">
+		<layer id="2213" name="Convert_715935" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -32779,8 +32681,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2218" name="Constant_715986" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="6189936" size="256" />
+		<layer id="2214" name="Constant_715936" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="6189952" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -32790,7 +32692,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2219" name="__module.network.decode_head.linear_c3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2215" name="__module.network.decode_head.linear_c3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32815,7 +32717,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2220" name="__module.network.decode_head.linear_c3/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2216" name="__module.network.decode_head.linear_c3/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32840,8 +32742,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2221" name="__module.network.decode_head.linear_c3/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="6190192" size="256" />
+		<layer id="2217" name="__module.network.decode_head.linear_c3/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="6190208" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -32851,7 +32753,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2222" name="__module.network.decode_head.linear_c3/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2218" name="__module.network.decode_head.linear_c3/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32868,7 +32770,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1928,input.421">
+				<port id="2" precision="FP32" names="1926,input.421">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -32876,31 +32778,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2223" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190448" size="4" />
+		<layer id="2219" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190464" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2224" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190452" size="4" />
+		<layer id="2220" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190468" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2225" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190448" size="4" />
+		<layer id="2221" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190464" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2226" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190452" size="4" />
+		<layer id="2222" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190468" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2227" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2223" name="__module.network.decode_head.linear_c3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32923,23 +32825,23 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2228" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_1" type="Const" version="opset1">
-			<data element_type="f32" shape="2" offset="6190456" size="8" />
+		<layer id="2224" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_1" type="Const" version="opset1">
+			<data element_type="f32" shape="2" offset="6190472" size="8" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2229" name="Constant_14626" type="Const" version="opset1">
-			<data element_type="i32" shape="2" offset="5859832" size="8" />
+		<layer id="2225" name="Constant_14606" type="Const" version="opset1">
+			<data element_type="i32" shape="2" offset="5859840" size="8" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2230" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1" type="Interpolate" version="opset11">
+		<layer id="2226" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="pytorch_half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -32956,7 +32858,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1930">
+				<port id="3" precision="FP32" names="1928">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -32964,31 +32866,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2231" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190464" size="4" />
+		<layer id="2227" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2232" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190468" size="4" />
+		<layer id="2228" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2233" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190464" size="4" />
+		<layer id="2229" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190480" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2234" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190468" size="4" />
+		<layer id="2230" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190484" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2235" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2231" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33011,7 +32913,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2236" name="__module.network.decode_head/aten::add/Add" type="Add" version="opset1">
+		<layer id="2232" name="__module.network.decode_head/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33028,7 +32930,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1931">
+				<port id="2" precision="FP32" names="1929">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -33036,31 +32938,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2237" name="__module.network.decode_head/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190472" size="4" />
+		<layer id="2233" name="__module.network.decode_head/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190488" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2238" name="__module.network.decode_head/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190476" size="4" />
+		<layer id="2234" name="__module.network.decode_head/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190492" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2239" name="__module.network.decode_head/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190472" size="4" />
+		<layer id="2235" name="__module.network.decode_head/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190488" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2240" name="__module.network.decode_head/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6190476" size="4" />
+		<layer id="2236" name="__module.network.decode_head/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6190492" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2241" name="__module.network.decode_head/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2237" name="__module.network.decode_head/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33083,7 +32985,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2242" name="__module.network.fusion_module1/aten::cat/Concat" type="Concat" version="opset1">
+		<layer id="2238" name="__module.network.fusion_module1/aten::cat/Concat" type="Concat" version="opset1">
 			<data axis="1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33108,8 +33010,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2243" name="Constant_715988" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 80, 1, 1" offset="6190480" size="3200" />
+		<layer id="2239" name="Constant_715938" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 80, 1, 1" offset="6190496" size="3200" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -33119,7 +33021,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2244" name="Convert_715989" type="Convert" version="opset1">
+		<layer id="2240" name="Convert_715939" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33138,8 +33040,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2245" name="Constant_715990" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="6193680" size="160" />
+		<layer id="2241" name="Constant_715940" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="6193696" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -33149,7 +33051,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2246" name="__module.network.fusion_module1.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2242" name="__module.network.fusion_module1.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33174,7 +33076,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2247" name="__module.network.fusion_module1.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2243" name="__module.network.fusion_module1.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33199,8 +33101,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2248" name="__module.network.fusion_module1.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="6193840" size="160" />
+		<layer id="2244" name="__module.network.fusion_module1.project/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="6193856" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33210,7 +33112,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2249" name="__module.network.fusion_module1.project/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2245" name="__module.network.fusion_module1.project/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33235,31 +33137,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2250" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194000" size="4" />
+		<layer id="2246" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2251" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194004" size="4" />
+		<layer id="2247" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194020" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2252" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194000" size="4" />
+		<layer id="2248" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2253" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194004" size="4" />
+		<layer id="2249" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194020" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2254" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2250" name="__module.network.fusion_module1.project/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33282,15 +33184,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2255" name="Constant_52703" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="6194008" size="24" />
+		<layer id="2251" name="Constant_52681" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="6194024" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2256" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
+		<layer id="2252" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33311,8 +33213,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2257" name="Constant_715992" type="Const" version="opset1">
-			<data element_type="i8" shape="1, 40, 1, 1" offset="6194032" size="40" />
+		<layer id="2253" name="Constant_715942" type="Const" version="opset1">
+			<data element_type="i8" shape="1, 40, 1, 1" offset="6194048" size="40" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1</dim>
@@ -33322,7 +33224,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2258" name="Convert_715993" type="Convert" version="opset1">
+		<layer id="2254" name="Convert_715943" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33341,8 +33243,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2259" name="Constant_715994" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6194072" size="4" />
+		<layer id="2255" name="Constant_715944" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6194088" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33352,7 +33254,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2260" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2256" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33377,7 +33279,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2261" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2257" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33402,8 +33304,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2262" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6194076" size="4" />
+		<layer id="2258" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6194092" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33413,7 +33315,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2263" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2259" name="__module.network.fusion_module1.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33438,15 +33340,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2264" name="Constant_52704" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="6194080" size="24" />
+		<layer id="2260" name="Constant_52682" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="6194096" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2265" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="2261" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33467,7 +33369,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2266" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax" type="SoftMax" version="opset8">
+		<layer id="2262" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax" type="SoftMax" version="opset8">
 			<data axis="-1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33484,31 +33386,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2267" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2263" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2268" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194104" size="4" />
+		<layer id="2264" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2269" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2265" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2270" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194104" size="4" />
+		<layer id="2266" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2271" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2267" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33529,7 +33431,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2272" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul" type="MatMul" version="opset1">
+		<layer id="2268" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33551,31 +33453,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2273" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194108" size="4" />
+		<layer id="2269" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2274" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194112" size="4" />
+		<layer id="2270" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194128" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2275" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194108" size="4" />
+		<layer id="2271" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194124" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2276" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6194112" size="4" />
+		<layer id="2272" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6194128" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2277" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2273" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33596,13 +33498,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2278" name="59" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6194116" size="8" />
+		<layer id="2274" name="59" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6194132" size="8" />
 			<output>
 				<port id="0" precision="I64" names="59" />
 			</output>
 		</layer>
-		<layer id="2279" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::unsqueeze/Unsqueeze" type="Unsqueeze" version="opset1">
+		<layer id="2275" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::unsqueeze/Unsqueeze" type="Unsqueeze" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -33620,8 +33522,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2280" name="Constant_715996" type="Const" version="opset1">
-			<data element_type="i8" shape="640, 40, 1, 1" offset="6194124" size="25600" />
+		<layer id="2276" name="Constant_715946" type="Const" version="opset1">
+			<data element_type="i8" shape="640, 40, 1, 1" offset="6194140" size="25600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>640</dim>
@@ -33631,7 +33533,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2281" name="Convert_715997" type="Convert" version="opset1">
+		<layer id="2277" name="Convert_715947" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33650,8 +33552,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2282" name="Constant_715998" type="Const" version="opset1">
-			<data element_type="f32" shape="640, 1, 1, 1" offset="6219724" size="2560" />
+		<layer id="2278" name="Constant_715948" type="Const" version="opset1">
+			<data element_type="f32" shape="640, 1, 1, 1" offset="6219740" size="2560" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>640</dim>
@@ -33661,7 +33563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2283" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2279" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33686,7 +33588,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2284" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2280" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33711,8 +33613,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2285" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 640, 1, 1" offset="6222284" size="2560" />
+		<layer id="2281" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 640, 1, 1" offset="6222300" size="2560" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33722,7 +33624,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2286" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2282" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33747,31 +33649,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2287" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6224844" size="4" />
+		<layer id="2283" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6224860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2288" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6224848" size="4" />
+		<layer id="2284" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6224864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2289" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6224844" size="4" />
+		<layer id="2285" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6224860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2290" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6224848" size="4" />
+		<layer id="2286" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6224864" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2291" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2287" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33794,15 +33696,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2292" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply" type="Const" version="opset1">
-			<data element_type="i32" shape="3" offset="6224852" size="12" />
+		<layer id="2288" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply" type="Const" version="opset1">
+			<data element_type="i32" shape="3" offset="6224868" size="12" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2293" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/MVN" type="MVN" version="opset6">
+		<layer id="2289" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/MVN" type="MVN" version="opset6">
 			<data eps="9.9999997473787516e-06" normalize_variance="true" eps_mode="INSIDE_SQRT" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33824,8 +33726,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2294" name="Constant_51604" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 640, 1, 1" offset="6224864" size="2560" />
+		<layer id="2290" name="Constant_51582" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 640, 1, 1" offset="6224880" size="2560" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33835,7 +33737,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2295" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2291" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33860,8 +33762,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2296" name="Constant_51605" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 640, 1, 1" offset="6227424" size="2560" />
+		<layer id="2292" name="Constant_51583" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 640, 1, 1" offset="6227440" size="2560" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -33871,7 +33773,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2297" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Add" type="Add" version="opset1">
+		<layer id="2293" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33896,7 +33798,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2298" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2294" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -33914,31 +33816,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2299" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2295" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2300" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6229984" size="4" />
+		<layer id="2296" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6230000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2301" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2297" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2302" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6229984" size="4" />
+		<layer id="2298" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6230000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2303" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2299" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -33961,8 +33863,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2304" name="Constant_716000" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 640, 1, 1" offset="6229988" size="25600" />
+		<layer id="2300" name="Constant_715950" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 640, 1, 1" offset="6230004" size="25600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -33972,7 +33874,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2305" name="Convert_716001" type="Convert" version="opset1">
+		<layer id="2301" name="Convert_715951" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33991,8 +33893,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2306" name="Constant_716002" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="6255588" size="160" />
+		<layer id="2302" name="Constant_715952" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="6255604" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -34002,7 +33904,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2307" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2303" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34027,7 +33929,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2308" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2304" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34052,8 +33954,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2309" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="6255748" size="160" />
+		<layer id="2305" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="6255764" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34063,7 +33965,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2310" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2306" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34088,31 +33990,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2311" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255908" size="4" />
+		<layer id="2307" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2312" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255912" size="4" />
+		<layer id="2308" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255928" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2313" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255908" size="4" />
+		<layer id="2309" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2314" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255912" size="4" />
+		<layer id="2310" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255928" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2315" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2311" name="__module.network.fusion_module1.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34135,7 +34037,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2316" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2312" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34160,31 +34062,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2317" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255916" size="4" />
+		<layer id="2313" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2318" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255920" size="4" />
+		<layer id="2314" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2319" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255916" size="4" />
+		<layer id="2315" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2320" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6255920" size="4" />
+		<layer id="2316" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6255936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2321" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2317" name="__module.network.fusion_module1.transformer_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34207,8 +34109,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2322" name="Constant_716004" type="Const" version="opset1">
-			<data element_type="i8" shape="136, 40, 1, 1" offset="6255924" size="5440" />
+		<layer id="2318" name="Constant_715954" type="Const" version="opset1">
+			<data element_type="i8" shape="136, 40, 1, 1" offset="6255940" size="5440" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>136</dim>
@@ -34218,7 +34120,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2323" name="Convert_716005" type="Convert" version="opset1">
+		<layer id="2319" name="Convert_715955" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -34237,8 +34139,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2324" name="Constant_716006" type="Const" version="opset1">
-			<data element_type="f32" shape="136, 1, 1, 1" offset="6261364" size="544" />
+		<layer id="2320" name="Constant_715956" type="Const" version="opset1">
+			<data element_type="f32" shape="136, 1, 1, 1" offset="6261380" size="544" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>136</dim>
@@ -34248,7 +34150,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2325" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2321" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34273,7 +34175,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2326" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2322" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34298,8 +34200,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2327" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 136, 1, 1" offset="6261908" size="544" />
+		<layer id="2323" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 136, 1, 1" offset="6261924" size="544" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34309,7 +34211,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2328" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2324" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34334,8 +34236,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2329" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="136, 1, 1, 3, 3" offset="6262452" size="4896" />
+		<layer id="2325" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="136, 1, 1, 3, 3" offset="6262468" size="4896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>136</dim>
@@ -34346,7 +34248,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2330" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
+		<layer id="2326" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34372,8 +34274,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2331" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 136, 1, 1" offset="6267348" size="544" />
+		<layer id="2327" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 136, 1, 1" offset="6267364" size="544" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34383,7 +34285,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2332" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2328" name="__module.network.fusion_module1.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34408,7 +34310,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2333" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2329" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -34426,31 +34328,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2334" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2330" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2335" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6267892" size="4" />
+		<layer id="2331" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6267908" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2336" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2332" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2337" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6267892" size="4" />
+		<layer id="2333" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6267908" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2338" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2334" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34473,8 +34375,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2339" name="Constant_716008" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 136, 1, 1" offset="6267896" size="5440" />
+		<layer id="2335" name="Constant_715958" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 136, 1, 1" offset="6267912" size="5440" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -34484,7 +34386,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2340" name="Convert_716009" type="Convert" version="opset1">
+		<layer id="2336" name="Convert_715959" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -34503,8 +34405,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2341" name="Constant_716010" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="6273336" size="160" />
+		<layer id="2337" name="Constant_715960" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="6273352" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -34514,7 +34416,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2342" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2338" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34539,7 +34441,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2343" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
+		<layer id="2339" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34564,8 +34466,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2344" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="6273496" size="160" />
+		<layer id="2340" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="6273512" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34575,7 +34477,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2345" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
+		<layer id="2341" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34600,31 +34502,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2346" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273656" size="4" />
+		<layer id="2342" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2347" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273660" size="4" />
+		<layer id="2343" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2348" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273656" size="4" />
+		<layer id="2344" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2349" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273660" size="4" />
+		<layer id="2345" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2350" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2346" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34647,7 +34549,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2351" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2347" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34672,31 +34574,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2352" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273664" size="4" />
+		<layer id="2348" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2353" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273668" size="4" />
+		<layer id="2349" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2354" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273664" size="4" />
+		<layer id="2350" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2355" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273668" size="4" />
+		<layer id="2351" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2356" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2352" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34719,15 +34621,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2357" name="Constant_8670" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2353" name="Constant_8670" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2358" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
+		<layer id="2354" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34749,31 +34651,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2359" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273672" size="4" />
+		<layer id="2355" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2360" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273676" size="4" />
+		<layer id="2356" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2361" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273672" size="4" />
+		<layer id="2357" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2362" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273676" size="4" />
+		<layer id="2358" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2363" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2359" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34796,7 +34698,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2364" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
+		<layer id="2360" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34821,31 +34723,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2365" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273680" size="4" />
+		<layer id="2361" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2366" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273684" size="4" />
+		<layer id="2362" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2367" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273680" size="4" />
+		<layer id="2363" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2368" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273684" size="4" />
+		<layer id="2364" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2369" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2365" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34868,8 +34770,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2370" name="Constant_51607" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="2366" name="Constant_51585" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34879,7 +34781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2371" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="2367" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34904,31 +34806,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2372" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2368" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2373" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273688" size="4" />
+		<layer id="2369" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2374" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2370" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2375" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273688" size="4" />
+		<layer id="2371" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2376" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2372" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34951,15 +34853,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2377" name="Constant_8697" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2373" name="Constant_8697" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2378" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
+		<layer id="2374" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -34981,8 +34883,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2379" name="Constant_51606" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
+		<layer id="2375" name="Constant_51584" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -34992,7 +34894,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2380" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
+		<layer id="2376" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35017,31 +34919,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2381" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2377" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2382" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273692" size="4" />
+		<layer id="2378" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2383" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2379" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2384" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273692" size="4" />
+		<layer id="2380" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2385" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2381" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35064,7 +34966,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2386" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
+		<layer id="2382" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -35082,7 +34984,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2387" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
+		<layer id="2383" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35107,31 +35009,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2388" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2384" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2389" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273696" size="4" />
+		<layer id="2385" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2390" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2386" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2391" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6273696" size="4" />
+		<layer id="2387" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6273712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2392" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2388" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35154,7 +35056,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2393" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2389" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35179,8 +35081,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2394" name="Constant_51608" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="6273700" size="160" />
+		<layer id="2390" name="Constant_51586" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="6273716" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35190,7 +35092,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2395" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
+		<layer id="2391" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35215,8 +35117,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2396" name="Constant_51609" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="6273860" size="160" />
+		<layer id="2392" name="Constant_51587" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="6273876" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35226,7 +35128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2397" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="2393" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35251,31 +35153,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2398" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6274020" size="4" />
+		<layer id="2394" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6274036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2399" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6274024" size="4" />
+		<layer id="2395" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6274040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2400" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6274020" size="4" />
+		<layer id="2396" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6274036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2401" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6274024" size="4" />
+		<layer id="2397" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6274040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2402" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2398" name="__module.network.fusion_module1.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35298,8 +35200,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2403" name="Constant_716012" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 40, 1, 1" offset="6274028" size="2560" />
+		<layer id="2399" name="Constant_715962" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 40, 1, 1" offset="6274044" size="2560" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -35309,7 +35211,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2404" name="Convert_716013" type="Convert" version="opset1">
+		<layer id="2400" name="Convert_715963" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35328,8 +35230,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2405" name="Constant_716014" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="6276588" size="256" />
+		<layer id="2401" name="Constant_715964" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="6276604" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -35339,7 +35241,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2406" name="__module.network.decode_head.linear_c2/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2402" name="__module.network.decode_head.linear_c2/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35364,7 +35266,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2407" name="__module.network.decode_head.linear_c2/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2403" name="__module.network.decode_head.linear_c2/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35389,8 +35291,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2408" name="__module.network.decode_head.linear_c2/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="6276844" size="256" />
+		<layer id="2404" name="__module.network.decode_head.linear_c2/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="6276860" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35400,7 +35302,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2409" name="__module.network.decode_head.linear_c2/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2405" name="__module.network.decode_head.linear_c2/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35417,7 +35319,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1946,input.423">
+				<port id="2" precision="FP32" names="1944,input.423">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -35425,31 +35327,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2410" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277100" size="4" />
+		<layer id="2406" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277116" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2411" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277104" size="4" />
+		<layer id="2407" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2412" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277100" size="4" />
+		<layer id="2408" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277116" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2413" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277104" size="4" />
+		<layer id="2409" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277120" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2414" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2410" name="__module.network.decode_head.linear_c2/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35472,23 +35374,23 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2415" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_2" type="Const" version="opset1">
-			<data element_type="f32" shape="2" offset="6277108" size="8" />
+		<layer id="2411" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_2" type="Const" version="opset1">
+			<data element_type="f32" shape="2" offset="6277124" size="8" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2416" name="Constant_14712" type="Const" version="opset1">
-			<data element_type="i32" shape="2" offset="5859832" size="8" />
+		<layer id="2412" name="Constant_14692" type="Const" version="opset1">
+			<data element_type="i32" shape="2" offset="5859840" size="8" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2417" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2" type="Interpolate" version="opset11">
+		<layer id="2413" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="pytorch_half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35505,7 +35407,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1948">
+				<port id="3" precision="FP32" names="1946">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -35513,31 +35415,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2418" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277116" size="4" />
+		<layer id="2414" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2419" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277120" size="4" />
+		<layer id="2415" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2420" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277116" size="4" />
+		<layer id="2416" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2421" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277120" size="4" />
+		<layer id="2417" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2422" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2418" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35560,7 +35462,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2423" name="__module.network.decode_head/aten::add/Add_1" type="Add" version="opset1">
+		<layer id="2419" name="__module.network.decode_head/aten::add/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35577,7 +35479,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1949">
+				<port id="2" precision="FP32" names="1947">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -35585,31 +35487,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2424" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277124" size="4" />
+		<layer id="2420" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2425" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277128" size="4" />
+		<layer id="2421" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2426" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277124" size="4" />
+		<layer id="2422" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2427" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6277128" size="4" />
+		<layer id="2423" name="__module.network.decode_head/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6277144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2428" name="__module.network.decode_head/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2424" name="__module.network.decode_head/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35632,7 +35534,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2429" name="__module.network.fusion_module0/aten::cat/Concat" type="Concat" version="opset1">
+		<layer id="2425" name="__module.network.fusion_module0/aten::cat/Concat" type="Concat" version="opset1">
 			<data axis="1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35657,8 +35559,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2430" name="Constant_716016" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="6277132" size="1152" />
+		<layer id="2426" name="Constant_715966" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="6277148" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -35668,7 +35570,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2431" name="Convert_716017" type="Convert" version="opset1">
+		<layer id="2427" name="Convert_715967" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35687,8 +35589,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2432" name="Constant_716018" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="6278284" size="96" />
+		<layer id="2428" name="Constant_715968" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="6278300" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -35698,7 +35600,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2433" name="__module.network.fusion_module0.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2429" name="__module.network.fusion_module0.project/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35723,7 +35625,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2434" name="__module.network.fusion_module0.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2430" name="__module.network.fusion_module0.project/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35748,8 +35650,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2435" name="__module.network.fusion_module0.project/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="6278380" size="96" />
+		<layer id="2431" name="__module.network.fusion_module0.project/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="6278396" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35759,7 +35661,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2436" name="__module.network.fusion_module0.project/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2432" name="__module.network.fusion_module0.project/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35784,31 +35686,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2437" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278476" size="4" />
+		<layer id="2433" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278492" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2438" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278480" size="4" />
+		<layer id="2434" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278496" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2439" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278476" size="4" />
+		<layer id="2435" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278492" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2440" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278480" size="4" />
+		<layer id="2436" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278496" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2441" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2437" name="__module.network.fusion_module0.project/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35831,15 +35733,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2442" name="Constant_52705" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="6278484" size="24" />
+		<layer id="2438" name="Constant_52683" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="6278500" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2443" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
+		<layer id="2439" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::flatten/Reshape" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35860,8 +35762,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2444" name="Constant_716020" type="Const" version="opset1">
-			<data element_type="i8" shape="1, 24, 1, 1" offset="6278508" size="24" />
+		<layer id="2440" name="Constant_715970" type="Const" version="opset1">
+			<data element_type="i8" shape="1, 24, 1, 1" offset="6278524" size="24" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1</dim>
@@ -35871,7 +35773,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2445" name="Convert_716021" type="Convert" version="opset1">
+		<layer id="2441" name="Convert_715971" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35890,8 +35792,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2446" name="Constant_716022" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6278532" size="4" />
+		<layer id="2442" name="Constant_715972" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6278548" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35901,7 +35803,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2447" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2443" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35926,7 +35828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2448" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2444" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35951,8 +35853,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2449" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6278536" size="4" />
+		<layer id="2445" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6278552" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -35962,7 +35864,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2450" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2446" name="__module.network.fusion_module0.transformer_self_attention_layers.0.conv_mask/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -35987,15 +35889,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2451" name="Constant_52706" type="Const" version="opset1">
-			<data element_type="i64" shape="3" offset="6194080" size="24" />
+		<layer id="2447" name="Constant_52684" type="Const" version="opset1">
+			<data element_type="i64" shape="3" offset="6194096" size="24" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2452" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
+		<layer id="2448" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::flatten/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36016,7 +35918,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2453" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax" type="SoftMax" version="opset8">
+		<layer id="2449" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax" type="SoftMax" version="opset8">
 			<data axis="-1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36033,31 +35935,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2454" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2450" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2455" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278540" size="4" />
+		<layer id="2451" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2456" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2452" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2457" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278540" size="4" />
+		<layer id="2453" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2458" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2454" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::softmax/Softmax/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36078,7 +35980,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2459" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul" type="MatMul" version="opset1">
+		<layer id="2455" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul" type="MatMul" version="opset1">
 			<data transpose_a="false" transpose_b="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36100,31 +36002,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2460" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278544" size="4" />
+		<layer id="2456" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2461" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278548" size="4" />
+		<layer id="2457" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2462" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278544" size="4" />
+		<layer id="2458" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2463" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6278548" size="4" />
+		<layer id="2459" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6278564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2464" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2460" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::matmul/MatMul/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36145,7 +36047,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2465" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::unsqueeze/Unsqueeze" type="Unsqueeze" version="opset1">
+		<layer id="2461" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::unsqueeze/Unsqueeze" type="Unsqueeze" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -36163,8 +36065,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2466" name="Constant_716024" type="Const" version="opset1">
-			<data element_type="i8" shape="384, 24, 1, 1" offset="6278552" size="9216" />
+		<layer id="2462" name="Constant_715974" type="Const" version="opset1">
+			<data element_type="i8" shape="384, 24, 1, 1" offset="6278568" size="9216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>384</dim>
@@ -36174,7 +36076,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2467" name="Convert_716025" type="Convert" version="opset1">
+		<layer id="2463" name="Convert_715975" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36193,8 +36095,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2468" name="Constant_716026" type="Const" version="opset1">
-			<data element_type="f32" shape="384, 1, 1, 1" offset="6287768" size="1536" />
+		<layer id="2464" name="Constant_715976" type="Const" version="opset1">
+			<data element_type="f32" shape="384, 1, 1, 1" offset="6287784" size="1536" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>384</dim>
@@ -36204,7 +36106,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2469" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2465" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36229,7 +36131,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2470" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2466" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36254,8 +36156,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2471" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="6289304" size="1536" />
+		<layer id="2467" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 384, 1, 1" offset="6289320" size="1536" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36265,7 +36167,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2472" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2468" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36290,31 +36192,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2473" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6290840" size="4" />
+		<layer id="2469" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6290856" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2474" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6290844" size="4" />
+		<layer id="2470" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6290860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2475" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6290840" size="4" />
+		<layer id="2471" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6290856" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2476" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6290844" size="4" />
+		<layer id="2472" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6290860" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2477" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2473" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.0/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36337,15 +36239,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2478" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply" type="Const" version="opset1">
-			<data element_type="i32" shape="3" offset="6224852" size="12" />
+		<layer id="2474" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply" type="Const" version="opset1">
+			<data element_type="i32" shape="3" offset="6224868" size="12" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>3</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2479" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/MVN" type="MVN" version="opset6">
+		<layer id="2475" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/MVN" type="MVN" version="opset6">
 			<data eps="9.9999997473787516e-06" normalize_variance="true" eps_mode="INSIDE_SQRT" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36367,8 +36269,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2480" name="Constant_51610" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="6290848" size="1536" />
+		<layer id="2476" name="Constant_51588" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 384, 1, 1" offset="6290864" size="1536" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36378,7 +36280,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2481" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2477" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36403,8 +36305,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2482" name="Constant_51611" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="6292384" size="1536" />
+		<layer id="2478" name="Constant_51589" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 384, 1, 1" offset="6292400" size="1536" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36414,7 +36316,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2483" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Add" type="Add" version="opset1">
+		<layer id="2479" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.1/aten::layer_norm/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36439,7 +36341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2484" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2480" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -36457,31 +36359,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2485" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2481" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2486" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6293920" size="4" />
+		<layer id="2482" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6293936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2487" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2483" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2488" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6293920" size="4" />
+		<layer id="2484" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6293936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2489" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2485" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.2/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36504,8 +36406,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2490" name="Constant_716028" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 384, 1, 1" offset="6293924" size="9216" />
+		<layer id="2486" name="Constant_715978" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 384, 1, 1" offset="6293940" size="9216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -36515,7 +36417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2491" name="Convert_716029" type="Convert" version="opset1">
+		<layer id="2487" name="Convert_715979" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36534,8 +36436,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2492" name="Constant_716030" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="6303140" size="96" />
+		<layer id="2488" name="Constant_715980" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="6303156" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -36545,7 +36447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2493" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2489" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36570,7 +36472,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2494" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2490" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36595,8 +36497,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2495" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="6303236" size="96" />
+		<layer id="2491" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="6303252" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36606,7 +36508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2496" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2492" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36631,31 +36533,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2497" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303332" size="4" />
+		<layer id="2493" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2498" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303336" size="4" />
+		<layer id="2494" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303352" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2499" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303332" size="4" />
+		<layer id="2495" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303348" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2500" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303336" size="4" />
+		<layer id="2496" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303352" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2501" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2497" name="__module.network.fusion_module0.transformer_self_attention_layers.0.channel_add_conv.3/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36678,7 +36580,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2502" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2498" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36703,31 +36605,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2503" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303340" size="4" />
+		<layer id="2499" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2504" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303344" size="4" />
+		<layer id="2500" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303360" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2505" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303340" size="4" />
+		<layer id="2501" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303356" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2506" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6303344" size="4" />
+		<layer id="2502" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6303360" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2507" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2503" name="__module.network.fusion_module0.transformer_self_attention_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36750,8 +36652,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2508" name="Constant_716032" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 24, 1, 1" offset="6303348" size="2304" />
+		<layer id="2504" name="Constant_715982" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 24, 1, 1" offset="6303364" size="2304" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -36761,7 +36663,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2509" name="Convert_716033" type="Convert" version="opset1">
+		<layer id="2505" name="Convert_715983" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36780,8 +36682,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2510" name="Constant_716034" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="6305652" size="384" />
+		<layer id="2506" name="Constant_715984" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="6305668" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -36791,7 +36693,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2511" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2507" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36816,7 +36718,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2512" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2508" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36841,8 +36743,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2513" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="6306036" size="384" />
+		<layer id="2509" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="6306052" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36852,7 +36754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2514" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2510" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36877,8 +36779,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2515" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 3, 3" offset="6306420" size="3456" />
+		<layer id="2511" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 3, 3" offset="6306436" size="3456" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -36889,7 +36791,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2516" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
+		<layer id="2512" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/GroupConvolution" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36915,8 +36817,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2517" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="6309876" size="384" />
+		<layer id="2513" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="6309892" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -36926,7 +36828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2518" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2514" name="__module.network.fusion_module0.transformer_ffn_layers.0.dwconv.dwconv/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -36951,7 +36853,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2519" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2515" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -36969,31 +36871,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2520" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2516" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2521" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6310260" size="4" />
+		<layer id="2517" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6310276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2522" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2518" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2523" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6310260" size="4" />
+		<layer id="2519" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6310276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2524" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2520" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37016,8 +36918,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2525" name="Constant_716036" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 96, 1, 1" offset="6310264" size="2304" />
+		<layer id="2521" name="Constant_715986" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 96, 1, 1" offset="6310280" size="2304" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -37027,7 +36929,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2526" name="Convert_716037" type="Convert" version="opset1">
+		<layer id="2522" name="Convert_715987" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -37046,8 +36948,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2527" name="Constant_716038" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="6312568" size="96" />
+		<layer id="2523" name="Constant_715988" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="6312584" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -37057,7 +36959,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2528" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2524" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution_1/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37082,7 +36984,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2529" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
+		<layer id="2525" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Convolution_1" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37107,8 +37009,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2530" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="6312664" size="96" />
+		<layer id="2526" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Reshape_1" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="6312680" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37118,7 +37020,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2531" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
+		<layer id="2527" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37143,31 +37045,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2532" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312760" size="4" />
+		<layer id="2528" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2533" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312764" size="4" />
+		<layer id="2529" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2534" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312760" size="4" />
+		<layer id="2530" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312776" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2535" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312764" size="4" />
+		<layer id="2531" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312780" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2536" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2532" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::_convolution/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37190,7 +37092,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2537" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
+		<layer id="2533" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37215,31 +37117,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2538" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312768" size="4" />
+		<layer id="2534" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2539" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312772" size="4" />
+		<layer id="2535" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2540" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312768" size="4" />
+		<layer id="2536" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2541" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312772" size="4" />
+		<layer id="2537" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2542" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2538" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37262,15 +37164,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2543" name="Constant_7945" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2539" name="Constant_7945" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2544" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
+		<layer id="2540" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37292,31 +37194,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2545" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312776" size="4" />
+		<layer id="2541" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2546" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312780" size="4" />
+		<layer id="2542" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2547" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312776" size="4" />
+		<layer id="2543" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2548" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312780" size="4" />
+		<layer id="2544" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2549" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2545" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37339,7 +37241,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2550" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
+		<layer id="2546" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37364,31 +37266,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2551" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312784" size="4" />
+		<layer id="2547" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2552" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312788" size="4" />
+		<layer id="2548" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2553" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312784" size="4" />
+		<layer id="2549" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2554" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312788" size="4" />
+		<layer id="2550" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2555" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2551" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::sub/Subtract/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37411,8 +37313,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2556" name="Constant_51613" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376740" size="4" />
+		<layer id="2552" name="Constant_51591" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37422,7 +37324,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2557" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
+		<layer id="2553" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37447,31 +37349,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2558" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2554" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2559" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312792" size="4" />
+		<layer id="2555" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2560" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2556" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2561" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312792" size="4" />
+		<layer id="2557" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2562" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2558" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37494,15 +37396,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2563" name="Constant_7972" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="5376716" size="8" />
+		<layer id="2559" name="Constant_7972" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2564" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
+		<layer id="2560" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mean/ReduceMean_1" type="ReduceMean" version="opset1">
 			<data keep_dims="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37524,8 +37426,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2565" name="Constant_51612" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="5376748" size="4" />
+		<layer id="2561" name="Constant_51590" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="5376756" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37535,7 +37437,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2566" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
+		<layer id="2562" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37560,31 +37462,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2567" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2563" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2568" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312796" size="4" />
+		<layer id="2564" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2569" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2565" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2570" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312796" size="4" />
+		<layer id="2566" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2571" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2567" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37607,7 +37509,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2572" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
+		<layer id="2568" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Sqrt" type="Sqrt" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -37625,7 +37527,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2573" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
+		<layer id="2569" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37650,31 +37552,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2574" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2570" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2575" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312800" size="4" />
+		<layer id="2571" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2576" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2572" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2577" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312800" size="4" />
+		<layer id="2573" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6312816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2578" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2574" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::rsqrt/Divide/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37697,7 +37599,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2579" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2575" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37722,8 +37624,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2580" name="Constant_51614" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="6312804" size="96" />
+		<layer id="2576" name="Constant_51592" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="6312820" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37733,7 +37635,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2581" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
+		<layer id="2577" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::mul/Multiply_2" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37758,8 +37660,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2582" name="Constant_51615" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="6312900" size="96" />
+		<layer id="2578" name="Constant_51593" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="6312916" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37769,7 +37671,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2583" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="2579" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37794,31 +37696,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2584" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312996" size="4" />
+		<layer id="2580" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6313012" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2585" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6313000" size="4" />
+		<layer id="2581" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6313016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2586" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6312996" size="4" />
+		<layer id="2582" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6313012" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2587" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6313000" size="4" />
+		<layer id="2583" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6313016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2588" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2584" name="__module.network.fusion_module0.transformer_ffn_layers.0/aten::add/Add_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37841,8 +37743,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2589" name="Constant_716040" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 24, 1, 1" offset="6313004" size="1536" />
+		<layer id="2585" name="Constant_715990" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 24, 1, 1" offset="6313020" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -37852,7 +37754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2590" name="Convert_716041" type="Convert" version="opset1">
+		<layer id="2586" name="Convert_715991" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -37871,8 +37773,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2591" name="Constant_716042" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="6314540" size="256" />
+		<layer id="2587" name="Constant_715992" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="6314556" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -37882,7 +37784,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2592" name="__module.network.decode_head.linear_c1/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2588" name="__module.network.decode_head.linear_c1/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37907,7 +37809,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2593" name="__module.network.decode_head.linear_c1/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2589" name="__module.network.decode_head.linear_c1/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37932,8 +37834,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2594" name="__module.network.decode_head.linear_c1/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="6314796" size="256" />
+		<layer id="2590" name="__module.network.decode_head.linear_c1/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="6314812" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -37943,7 +37845,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2595" name="__module.network.decode_head.linear_c1/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2591" name="__module.network.decode_head.linear_c1/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -37960,7 +37862,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1964">
+				<port id="2" precision="FP32" names="1962">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -37968,31 +37870,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2596" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315052" size="4" />
+		<layer id="2592" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2597" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315056" size="4" />
+		<layer id="2593" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2598" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315052" size="4" />
+		<layer id="2594" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2599" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315056" size="4" />
+		<layer id="2595" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2600" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2596" name="__module.network.decode_head.linear_c1/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38015,7 +37917,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2601" name="__module.network.decode_head/aten::add/Add_2" type="Add" version="opset1">
+		<layer id="2597" name="__module.network.decode_head/aten::add/Add_2" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38032,7 +37934,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1965,input.425">
+				<port id="2" precision="FP32" names="1963,input.425">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -38040,8 +37942,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2602" name="Constant_51251" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="6315060" size="256" />
+		<layer id="2598" name="Constant_51231" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="6315076" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -38051,7 +37953,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2603" name="Multiply_51313" type="Multiply" version="opset1">
+		<layer id="2599" name="Multiply_51293" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38076,8 +37978,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2604" name="Constant_51318" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="6315316" size="256" />
+		<layer id="2600" name="Constant_51298" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="6315332" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -38087,7 +37989,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2605" name="__module.network.decode_head.linear_fuse.bn/aten::batch_norm/BatchNormInference" type="Add" version="opset1">
+		<layer id="2601" name="__module.network.decode_head.linear_fuse.bn/aten::batch_norm/BatchNormInference" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38104,7 +38006,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1970,input.427">
+				<port id="2" precision="FP32" names="1968,input.427">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -38112,7 +38014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2606" name="__module.network.decode_head/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2602" name="__module.network.decode_head/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -38122,7 +38024,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1971,input.429">
+				<port id="1" precision="FP32" names="1969,input.429">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -38130,31 +38032,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2607" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2603" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2608" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315572" size="4" />
+		<layer id="2604" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2609" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2605" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2610" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315572" size="4" />
+		<layer id="2606" name="__module.network.decode_head/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2611" name="__module.network.decode_head/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2607" name="__module.network.decode_head/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38177,23 +38079,23 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2612" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_3" type="Const" version="opset1">
-			<data element_type="f32" shape="2" offset="6277108" size="8" />
+		<layer id="2608" name="__module.network.decode_head/aten::upsample_bilinear2d/Multiply_3" type="Const" version="opset1">
+			<data element_type="f32" shape="2" offset="6277124" size="8" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2613" name="Constant_14830" type="Const" version="opset1">
-			<data element_type="i32" shape="2" offset="5859832" size="8" />
+		<layer id="2609" name="Constant_14810" type="Const" version="opset1">
+			<data element_type="i32" shape="2" offset="5859840" size="8" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2614" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3" type="Interpolate" version="opset11">
+		<layer id="2610" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="pytorch_half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38210,7 +38112,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="1973,input.431">
+				<port id="3" precision="FP32" names="1971,input.431">
 					<dim>-1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -38218,31 +38120,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2615" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2611" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2616" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315576" size="4" />
+		<layer id="2612" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2617" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2613" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2618" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6315576" size="4" />
+		<layer id="2614" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6315592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2619" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2615" name="__module.network.decode_head/aten::upsample_bilinear2d/Interpolate_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38265,8 +38167,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2620" name="Constant_716044" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 64, 3, 3" offset="6315580" size="9216" />
+		<layer id="2616" name="Constant_715994" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 64, 3, 3" offset="6315596" size="9216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -38276,7 +38178,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2621" name="Convert_716045" type="Convert" version="opset1">
+		<layer id="2617" name="Convert_715995" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38295,8 +38197,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2622" name="Constant_716046" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="6324796" size="64" />
+		<layer id="2618" name="Constant_715996" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="6324812" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -38306,7 +38208,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2623" name="Multiply_51320/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2619" name="Multiply_51300/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38331,7 +38233,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2624" name="Multiply_51320" type="Convolution" version="opset1">
+		<layer id="2620" name="Multiply_51300" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38356,8 +38258,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2625" name="Constant_51325" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="6324860" size="64" />
+		<layer id="2621" name="Constant_51305" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 16, 1, 1" offset="6324876" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -38367,7 +38269,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2626" name="__module.network.decode_head.linear_project.bn/aten::batch_norm/BatchNormInference" type="Add" version="opset1">
+		<layer id="2622" name="__module.network.decode_head.linear_project.bn/aten::batch_norm/BatchNormInference" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38384,7 +38286,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1986,input.435">
+				<port id="2" precision="FP32" names="1984,input.435">
 					<dim>-1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -38392,7 +38294,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2627" name="__module.network.decode_head.linear_project/aten::relu/Relu" type="ReLU" version="opset1">
+		<layer id="2623" name="__module.network.decode_head.linear_project/aten::relu/Relu" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -38402,7 +38304,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="1987,input.437">
+				<port id="1" precision="FP32" names="1985,input.437">
 					<dim>-1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -38410,31 +38312,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2628" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="2624" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2629" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324924" size="4" />
+		<layer id="2625" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2630" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="2626" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2631" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324924" size="4" />
+		<layer id="2627" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2632" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2628" name="__module.network.decode_head.linear_project/aten::relu/Relu/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38457,8 +38359,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2633" name="Constant_716048" type="Const" version="opset1">
-			<data element_type="i8" shape="1, 16, 1, 1" offset="6324928" size="16" />
+		<layer id="2629" name="Constant_715998" type="Const" version="opset1">
+			<data element_type="i8" shape="1, 16, 1, 1" offset="6324944" size="16" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>1</dim>
@@ -38468,7 +38370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2634" name="Convert_716049" type="Convert" version="opset1">
+		<layer id="2630" name="Convert_715999" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38487,8 +38389,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2635" name="Constant_716050" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6324944" size="4" />
+		<layer id="2631" name="Constant_716000" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6324960" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -38498,7 +38400,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2636" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2632" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38523,7 +38425,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2637" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2633" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38548,8 +38450,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2638" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Reshape" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="6324948" size="4" />
+		<layer id="2634" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Reshape" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="6324964" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -38559,7 +38461,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2639" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add" type="Add" version="opset1">
+		<layer id="2635" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38576,7 +38478,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="1994,input">
+				<port id="2" precision="FP32" names="1992,input">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -38584,31 +38486,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2640" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324952" size="4" />
+		<layer id="2636" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2641" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324956" size="4" />
+		<layer id="2637" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2642" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324952" size="4" />
+		<layer id="2638" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2643" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="6324956" size="4" />
+		<layer id="2639" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="6324972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2644" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="2640" name="__module.network.decode_head.linear_saliency_pred/aten::_convolution/Add/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38631,21 +38533,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2645" name="__module.network.decode_head/aten::pad/Concat" type="Const" version="opset1">
-			<data element_type="i64" shape="4" offset="6324960" size="32" />
+		<layer id="2641" name="__module.network.decode_head/aten::pad/Concat" type="Const" version="opset1">
+			<data element_type="i64" shape="4" offset="6324976" size="32" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2646" name="__module.network.decode_head/aten::pad/ConvertLike_1" type="Const" version="opset1">
+		<layer id="2642" name="__module.network.decode_head/aten::pad/ConvertLike_1" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="11744" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="2647" name="__module.network.decode_head/aten::pad/Pad" type="Pad" version="opset12">
+		<layer id="2643" name="__module.network.decode_head/aten::pad/Pad" type="Pad" version="opset12">
 			<data pad_mode="edge" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38663,7 +38565,7 @@
 				<port id="3" precision="FP32" />
 			</input>
 			<output>
-				<port id="4" precision="FP32" names="2009">
+				<port id="4" precision="FP32" names="2007">
 					<dim>-1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -38671,8 +38573,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2648" name="Constant_716052" type="Const" version="opset1">
-			<data element_type="i8" shape="4, 1, 3, 3" offset="6324992" size="36" />
+		<layer id="2644" name="Constant_716002" type="Const" version="opset1">
+			<data element_type="i8" shape="4, 1, 3, 3" offset="6325008" size="36" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>4</dim>
@@ -38682,7 +38584,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2649" name="Convert_716053" type="Convert" version="opset1">
+		<layer id="2645" name="Convert_716003" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38701,8 +38603,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2650" name="Constant_716054" type="Const" version="opset1">
-			<data element_type="f32" shape="4, 1, 1, 1" offset="6325028" size="16" />
+		<layer id="2646" name="Constant_716004" type="Const" version="opset1">
+			<data element_type="f32" shape="4, 1, 1, 1" offset="6325044" size="16" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>4</dim>
@@ -38712,7 +38614,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2651" name="__module.network.decode_head/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="2647" name="__module.network.decode_head/aten::_convolution/Convolution/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38737,7 +38639,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2652" name="__module.network.decode_head/aten::_convolution/Convolution" type="Convolution" version="opset1">
+		<layer id="2648" name="__module.network.decode_head/aten::_convolution/Convolution" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38754,7 +38656,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="2014">
+				<port id="2" precision="FP32" names="2012">
 					<dim>-1</dim>
 					<dim>4</dim>
 					<dim>-1</dim>
@@ -38762,7 +38664,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2653" name="ShapeOf_52516" type="ShapeOf" version="opset3">
+		<layer id="2649" name="ShapeOf_52494" type="ShapeOf" version="opset3">
 			<data output_type="i64" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38778,21 +38680,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2654" name="Constant_52517" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="6325044" size="8" />
+		<layer id="2650" name="Constant_52495" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2655" name="Constant_52518" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2651" name="Constant_52496" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="2656" name="Gather_52519" type="Gather" version="opset8">
+		<layer id="2652" name="Gather_52497" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="I64">
@@ -38804,12 +38706,12 @@
 				<port id="2" precision="I64" />
 			</input>
 			<output>
-				<port id="3" precision="I64" names="1349,1359,1380,1473,1483,1504,1658,1668,1689,1782,1792,1813">
+				<port id="3" precision="I64" names="1348,1358,1379,1473,1483,1504,1656,1666,1687,1781,1791,1812">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2657" name="Convert_52642" type="Convert" version="opset1">
+		<layer id="2653" name="Convert_52620" type="Convert" version="opset1">
 			<data destination_type="i32" />
 			<input>
 				<port id="0" precision="I64">
@@ -38822,7 +38724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2658" name="__module.network.decode_head/aten::pixel_shuffle/Constant_3" type="Const" version="opset1">
+		<layer id="2654" name="__module.network.decode_head/aten::pixel_shuffle/Constant_3" type="Const" version="opset1">
 			<data element_type="i32" shape="1" offset="5349556" size="4" />
 			<output>
 				<port id="0" precision="I32">
@@ -38830,15 +38732,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2659" name="__module.network.decode_head/aten::pixel_shuffle/Reshape" type="Const" version="opset1">
-			<data element_type="i32" shape="1" offset="6325052" size="4" />
+		<layer id="2655" name="__module.network.decode_head/aten::pixel_shuffle/Reshape" type="Const" version="opset1">
+			<data element_type="i32" shape="1" offset="6325068" size="4" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2660" name="ShapeOf_52649" type="ShapeOf" version="opset3">
+		<layer id="2656" name="ShapeOf_52627" type="ShapeOf" version="opset3">
 			<data output_type="i32" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38854,21 +38756,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2661" name="Constant_52811" type="Const" version="opset1">
-			<data element_type="i64" shape="2" offset="6325056" size="16" />
+		<layer id="2657" name="Constant_52789" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="6325072" size="16" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2662" name="Constant_52812" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2658" name="Constant_52790" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="2663" name="Gather_52813" type="Gather" version="opset8">
+		<layer id="2659" name="Gather_52791" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="I32">
@@ -38885,7 +38787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2664" name="__module.network.decode_head/aten::pixel_shuffle/Concat" type="Concat" version="opset1">
+		<layer id="2660" name="__module.network.decode_head/aten::pixel_shuffle/Concat" type="Concat" version="opset1">
 			<data axis="0" />
 			<input>
 				<port id="0" precision="I32">
@@ -38910,7 +38812,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2665" name="__module.network.decode_head/aten::pixel_shuffle/Reshape_1" type="Reshape" version="opset1">
+		<layer id="2661" name="__module.network.decode_head/aten::pixel_shuffle/Reshape_1" type="Reshape" version="opset1">
 			<data special_zero="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -38934,15 +38836,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2666" name="__module.network.decode_head/aten::pixel_shuffle/Concat_1" type="Const" version="opset1">
-			<data element_type="i32" shape="6" offset="6325072" size="24" />
+		<layer id="2662" name="__module.network.decode_head/aten::pixel_shuffle/Concat_1" type="Const" version="opset1">
+			<data element_type="i32" shape="6" offset="6325088" size="24" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>6</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2667" name="__module.network.decode_head/aten::pixel_shuffle/Transpose" type="Transpose" version="opset1">
+		<layer id="2663" name="__module.network.decode_head/aten::pixel_shuffle/Transpose" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -38967,21 +38869,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2668" name="Constant_52650" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="6325096" size="8" />
+		<layer id="2664" name="Constant_52628" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="6325112" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2669" name="Constant_52651" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2665" name="Constant_52629" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="2670" name="Gather_52652" type="Gather" version="opset8">
+		<layer id="2666" name="Gather_52630" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="I32">
@@ -38998,15 +38900,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2671" name="Constant_51616" type="Const" version="opset1">
-			<data element_type="i32" shape="1" offset="6325052" size="4" />
+		<layer id="2667" name="Constant_51594" type="Const" version="opset1">
+			<data element_type="i32" shape="1" offset="6325068" size="4" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2672" name="__module.network.decode_head/aten::pixel_shuffle/Multiply" type="Multiply" version="opset1">
+		<layer id="2668" name="__module.network.decode_head/aten::pixel_shuffle/Multiply" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="I32">
@@ -39022,21 +38924,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2673" name="Constant_52656" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="6325104" size="8" />
+		<layer id="2669" name="Constant_52634" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="6325120" size="8" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2674" name="Constant_52657" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2670" name="Constant_52635" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="2675" name="Gather_52658" type="Gather" version="opset8">
+		<layer id="2671" name="Gather_52636" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="I32">
@@ -39053,15 +38955,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2676" name="Constant_51617" type="Const" version="opset1">
-			<data element_type="i32" shape="1" offset="6325052" size="4" />
+		<layer id="2672" name="Constant_51595" type="Const" version="opset1">
+			<data element_type="i32" shape="1" offset="6325068" size="4" />
 			<output>
 				<port id="0" precision="I32">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2677" name="__module.network.decode_head/aten::pixel_shuffle/Multiply_1" type="Multiply" version="opset1">
+		<layer id="2673" name="__module.network.decode_head/aten::pixel_shuffle/Multiply_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="I32">
@@ -39077,7 +38979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2678" name="__module.network.decode_head/aten::pixel_shuffle/Concat_2" type="Concat" version="opset1">
+		<layer id="2674" name="__module.network.decode_head/aten::pixel_shuffle/Concat_2" type="Concat" version="opset1">
 			<data axis="0" />
 			<input>
 				<port id="0" precision="I32">
@@ -39099,7 +39001,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2679" name="__module.network.decode_head/aten::pixel_shuffle/Reshape_2" type="Reshape" version="opset1">
+		<layer id="2675" name="__module.network.decode_head/aten::pixel_shuffle/Reshape_2" type="Reshape" version="opset1">
 			<data special_zero="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -39115,7 +39017,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="2015,2016,2017">
+				<port id="2" precision="FP32" names="2013,2014,2015">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
@@ -39123,15 +39025,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2680" name="Constant_47910" type="Const" version="opset1">
-			<data element_type="i64" shape="2" offset="6325112" size="16" />
+		<layer id="2676" name="Constant_47890" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="6325128" size="16" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2681" name="ShapeOf_52667" type="ShapeOf" version="opset3">
+		<layer id="2677" name="ShapeOf_52645" type="ShapeOf" version="opset3">
 			<data output_type="i64" />
 			<input>
 				<port id="0" precision="FP32">
@@ -39147,21 +39049,21 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2682" name="Constant_52816" type="Const" version="opset1">
-			<data element_type="i64" shape="2" offset="6325056" size="16" />
+		<layer id="2678" name="Constant_52794" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="6325072" size="16" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2683" name="Constant_52817" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2679" name="Constant_52795" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="2684" name="Gather_52818" type="Gather" version="opset8">
+		<layer id="2680" name="Gather_52796" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="I64">
@@ -39178,23 +39080,23 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2685" name="Constant_47909" type="Const" version="opset1">
-			<data element_type="i64" shape="2" offset="6325128" size="16" />
+		<layer id="2681" name="Constant_47889" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="6325144" size="16" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2686" name="Constant_47908" type="Const" version="opset1">
-			<data element_type="i64" shape="2" offset="6325056" size="16" />
+		<layer id="2682" name="Constant_47888" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="6325072" size="16" />
 			<output>
 				<port id="0" precision="I64">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="2687" name="__module.network/aten::slice/Slice_3" type="Slice" version="opset8">
+		<layer id="2683" name="__module.network/aten::slice/Slice_3" type="Slice" version="opset8">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -39216,7 +39118,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="5" precision="FP32" names="2019,29,logits,logits.5">
+				<port id="5" precision="FP32" names="2017,29,logits,logits.5">
 					<dim>-1</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
@@ -39224,7 +39126,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2688" name="aten::sigmoid/Sigmoid" type="Sigmoid" version="opset1">
+		<layer id="2684" name="aten::sigmoid/Sigmoid" type="Sigmoid" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -39242,19 +39144,19 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2689" name="37" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="6325044" size="8" />
+		<layer id="2685" name="37" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="6325060" size="8" />
 			<output>
 				<port id="0" precision="I64" names="37" />
 			</output>
 		</layer>
-		<layer id="2690" name="36" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="5376716" size="8" />
+		<layer id="2686" name="36" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="5376724" size="8" />
 			<output>
 				<port id="0" precision="I64" names="36" />
 			</output>
 		</layer>
-		<layer id="2691" name="aten::select/Gather" type="Gather" version="opset8">
+		<layer id="2687" name="aten::select/Gather" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="FP32">
@@ -39274,7 +39176,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2692" name="Result_15339" type="Result" version="opset1" output_names="probabilities">
+		<layer id="2688" name="Result_15319" type="Result" version="opset1" output_names="probabilities">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>-1</dim>
@@ -39294,7 +39196,7 @@
 		<edge from-layer="6" from-port="2" to-layer="8" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="8" to-port="1" />
 		<edge from-layer="8" from-port="2" to-layer="10" to-port="0" />
-		<edge from-layer="8" from-port="2" to-layer="2681" to-port="0" />
+		<edge from-layer="8" from-port="2" to-layer="2677" to-port="0" />
 		<edge from-layer="9" from-port="0" to-layer="10" to-port="1" />
 		<edge from-layer="10" from-port="2" to-layer="12" to-port="0" />
 		<edge from-layer="11" from-port="0" to-layer="12" to-port="1" />
@@ -39397,7 +39299,7 @@
 		<edge from-layer="107" from-port="0" to-layer="109" to-port="3" />
 		<edge from-layer="108" from-port="0" to-layer="109" to-port="4" />
 		<edge from-layer="109" from-port="5" to-layer="114" to-port="0" />
-		<edge from-layer="109" from-port="5" to-layer="2429" to-port="0" />
+		<edge from-layer="109" from-port="5" to-layer="2425" to-port="0" />
 		<edge from-layer="110" from-port="0" to-layer="111" to-port="0" />
 		<edge from-layer="111" from-port="1" to-layer="113" to-port="0" />
 		<edge from-layer="112" from-port="0" to-layer="113" to-port="1" />
@@ -39481,7 +39383,7 @@
 		<edge from-layer="189" from-port="0" to-layer="191" to-port="3" />
 		<edge from-layer="190" from-port="0" to-layer="191" to-port="4" />
 		<edge from-layer="191" from-port="5" to-layer="196" to-port="0" />
-		<edge from-layer="191" from-port="5" to-layer="2242" to-port="0" />
+		<edge from-layer="191" from-port="5" to-layer="2238" to-port="0" />
 		<edge from-layer="192" from-port="0" to-layer="193" to-port="0" />
 		<edge from-layer="193" from-port="1" to-layer="195" to-port="0" />
 		<edge from-layer="194" from-port="0" to-layer="195" to-port="1" />
@@ -39738,7 +39640,7 @@
 		<edge from-layer="441" from-port="0" to-layer="443" to-port="3" />
 		<edge from-layer="442" from-port="0" to-layer="443" to-port="4" />
 		<edge from-layer="443" from-port="5" to-layer="448" to-port="0" />
-		<edge from-layer="443" from-port="5" to-layer="1769" to-port="0" />
+		<edge from-layer="443" from-port="5" to-layer="1767" to-port="0" />
 		<edge from-layer="444" from-port="0" to-layer="445" to-port="0" />
 		<edge from-layer="445" from-port="1" to-layer="447" to-port="0" />
 		<edge from-layer="446" from-port="0" to-layer="447" to-port="1" />
@@ -40059,7 +39961,7 @@
 		<edge from-layer="757" from-port="0" to-layer="759" to-port="3" />
 		<edge from-layer="758" from-port="0" to-layer="759" to-port="4" />
 		<edge from-layer="759" from-port="5" to-layer="764" to-port="0" />
-		<edge from-layer="759" from-port="5" to-layer="2429" to-port="1" />
+		<edge from-layer="759" from-port="5" to-layer="2425" to-port="1" />
 		<edge from-layer="760" from-port="0" to-layer="761" to-port="0" />
 		<edge from-layer="761" from-port="1" to-layer="763" to-port="0" />
 		<edge from-layer="762" from-port="0" to-layer="763" to-port="1" />
@@ -40143,7 +40045,7 @@
 		<edge from-layer="839" from-port="0" to-layer="841" to-port="3" />
 		<edge from-layer="840" from-port="0" to-layer="841" to-port="4" />
 		<edge from-layer="841" from-port="5" to-layer="846" to-port="0" />
-		<edge from-layer="841" from-port="5" to-layer="2242" to-port="1" />
+		<edge from-layer="841" from-port="5" to-layer="2238" to-port="1" />
 		<edge from-layer="842" from-port="0" to-layer="843" to-port="0" />
 		<edge from-layer="843" from-port="1" to-layer="845" to-port="0" />
 		<edge from-layer="844" from-port="0" to-layer="845" to-port="1" />
@@ -40399,7 +40301,7 @@
 		<edge from-layer="1090" from-port="0" to-layer="1093" to-port="2" />
 		<edge from-layer="1091" from-port="0" to-layer="1093" to-port="3" />
 		<edge from-layer="1092" from-port="0" to-layer="1093" to-port="4" />
-		<edge from-layer="1093" from-port="5" to-layer="1769" to-port="1" />
+		<edge from-layer="1093" from-port="5" to-layer="1767" to-port="1" />
 		<edge from-layer="1093" from-port="5" to-layer="1098" to-port="0" />
 		<edge from-layer="1094" from-port="0" to-layer="1095" to-port="0" />
 		<edge from-layer="1095" from-port="1" to-layer="1097" to-port="0" />
@@ -40620,10 +40522,9 @@
 		<edge from-layer="1307" from-port="2" to-layer="1309" to-port="0" />
 		<edge from-layer="1308" from-port="0" to-layer="1309" to-port="1" />
 		<edge from-layer="1309" from-port="2" to-layer="1334" to-port="0" />
-		<edge from-layer="1309" from-port="2" to-layer="1742" to-port="2" />
-		<edge from-layer="1309" from-port="2" to-layer="1660" to-port="2" />
-		<edge from-layer="1309" from-port="2" to-layer="1566" to-port="0" />
 		<edge from-layer="1309" from-port="2" to-layer="1359" to-port="0" />
+		<edge from-layer="1309" from-port="2" to-layer="1659" to-port="2" />
+		<edge from-layer="1309" from-port="2" to-layer="1565" to-port="0" />
 		<edge from-layer="1309" from-port="2" to-layer="1455" to-port="2" />
 		<edge from-layer="1309" from-port="2" to-layer="1452" to-port="0" />
 		<edge from-layer="1309" from-port="2" to-layer="1314" to-port="0" />
@@ -40644,13 +40545,13 @@
 		<edge from-layer="1324" from-port="0" to-layer="1327" to-port="2" />
 		<edge from-layer="1325" from-port="0" to-layer="1327" to-port="3" />
 		<edge from-layer="1326" from-port="0" to-layer="1327" to-port="4" />
-		<edge from-layer="1327" from-port="5" to-layer="1360" to-port="0" />
-		<edge from-layer="1327" from-port="5" to-layer="1538" to-port="0" />
 		<edge from-layer="1327" from-port="5" to-layer="1329" to-port="0" />
-		<edge from-layer="1327" from-port="5" to-layer="1556" to-port="1" />
+		<edge from-layer="1327" from-port="5" to-layer="1360" to-port="0" />
+		<edge from-layer="1327" from-port="5" to-layer="1555" to-port="1" />
 		<edge from-layer="1328" from-port="0" to-layer="1329" to-port="1" />
+		<edge from-layer="1329" from-port="2" to-layer="1537" to-port="0" />
+		<edge from-layer="1329" from-port="2" to-layer="1741" to-port="0" />
 		<edge from-layer="1329" from-port="2" to-layer="1455" to-port="0" />
-		<edge from-layer="1329" from-port="2" to-layer="1743" to-port="0" />
 		<edge from-layer="1330" from-port="0" to-layer="1334" to-port="1" />
 		<edge from-layer="1331" from-port="0" to-layer="1334" to-port="2" />
 		<edge from-layer="1332" from-port="0" to-layer="1334" to-port="3" />
@@ -40659,10 +40560,10 @@
 		<edge from-layer="1335" from-port="0" to-layer="1336" to-port="1" />
 		<edge from-layer="1336" from-port="2" to-layer="1338" to-port="0" />
 		<edge from-layer="1336" from-port="2" to-layer="1343" to-port="0" />
-		<edge from-layer="1336" from-port="2" to-layer="1543" to-port="0" />
+		<edge from-layer="1336" from-port="2" to-layer="1542" to-port="0" />
 		<edge from-layer="1337" from-port="0" to-layer="1338" to-port="1" />
-		<edge from-layer="1338" from-port="2" to-layer="1645" to-port="0" />
 		<edge from-layer="1338" from-port="2" to-layer="1438" to-port="0" />
+		<edge from-layer="1338" from-port="2" to-layer="1644" to-port="0" />
 		<edge from-layer="1339" from-port="0" to-layer="1340" to-port="0" />
 		<edge from-layer="1340" from-port="1" to-layer="1342" to-port="0" />
 		<edge from-layer="1341" from-port="0" to-layer="1342" to-port="1" />
@@ -40697,6 +40598,7 @@
 		<edge from-layer="1369" from-port="2" to-layer="1370" to-port="1" />
 		<edge from-layer="1370" from-port="2" to-layer="1372" to-port="0" />
 		<edge from-layer="1371" from-port="0" to-layer="1372" to-port="1" />
+		<edge from-layer="1372" from-port="2" to-layer="2649" to-port="0" />
 		<edge from-layer="1372" from-port="2" to-layer="1374" to-port="0" />
 		<edge from-layer="1373" from-port="0" to-layer="1374" to-port="1" />
 		<edge from-layer="1374" from-port="2" to-layer="1375" to-port="0" />
@@ -40779,8 +40681,8 @@
 		<edge from-layer="1450" from-port="0" to-layer="1451" to-port="1" />
 		<edge from-layer="1451" from-port="2" to-layer="1454" to-port="0" />
 		<edge from-layer="1452" from-port="1" to-layer="1453" to-port="0" />
-		<edge from-layer="1453" from-port="1" to-layer="1659" to-port="1" />
 		<edge from-layer="1453" from-port="1" to-layer="1454" to-port="1" />
+		<edge from-layer="1453" from-port="1" to-layer="1658" to-port="1" />
 		<edge from-layer="1454" from-port="2" to-layer="1455" to-port="1" />
 		<edge from-layer="1455" from-port="3" to-layer="1460" to-port="0" />
 		<edge from-layer="1456" from-port="0" to-layer="1460" to-port="1" />
@@ -40838,8 +40740,8 @@
 		<edge from-layer="1506" from-port="0" to-layer="1508" to-port="3" />
 		<edge from-layer="1507" from-port="0" to-layer="1508" to-port="4" />
 		<edge from-layer="1508" from-port="5" to-layer="1510" to-port="1" />
-		<edge from-layer="1508" from-port="5" to-layer="1532" to-port="0" />
 		<edge from-layer="1508" from-port="5" to-layer="1510" to-port="0" />
+		<edge from-layer="1508" from-port="5" to-layer="1532" to-port="0" />
 		<edge from-layer="1509" from-port="0" to-layer="1526" to-port="0" />
 		<edge from-layer="1510" from-port="2" to-layer="1515" to-port="0" />
 		<edge from-layer="1511" from-port="0" to-layer="1515" to-port="1" />
@@ -40867,1218 +40769,1210 @@
 		<edge from-layer="1533" from-port="0" to-layer="1534" to-port="1" />
 		<edge from-layer="1534" from-port="2" to-layer="1536" to-port="0" />
 		<edge from-layer="1535" from-port="0" to-layer="1536" to-port="1" />
-		<edge from-layer="1536" from-port="2" to-layer="1743" to-port="1" />
-		<edge from-layer="1537" from-port="0" to-layer="1538" to-port="1" />
-		<edge from-layer="1538" from-port="2" to-layer="1742" to-port="0" />
-		<edge from-layer="1538" from-port="2" to-layer="1660" to-port="0" />
-		<edge from-layer="1539" from-port="0" to-layer="1540" to-port="0" />
-		<edge from-layer="1540" from-port="1" to-layer="1542" to-port="0" />
-		<edge from-layer="1541" from-port="0" to-layer="1542" to-port="1" />
-		<edge from-layer="1542" from-port="2" to-layer="1543" to-port="1" />
-		<edge from-layer="1543" from-port="2" to-layer="1545" to-port="0" />
-		<edge from-layer="1544" from-port="0" to-layer="1545" to-port="1" />
-		<edge from-layer="1545" from-port="2" to-layer="1550" to-port="0" />
-		<edge from-layer="1546" from-port="0" to-layer="1550" to-port="1" />
-		<edge from-layer="1547" from-port="0" to-layer="1550" to-port="2" />
-		<edge from-layer="1548" from-port="0" to-layer="1550" to-port="3" />
-		<edge from-layer="1549" from-port="0" to-layer="1550" to-port="4" />
-		<edge from-layer="1550" from-port="5" to-layer="1552" to-port="0" />
-		<edge from-layer="1551" from-port="0" to-layer="1552" to-port="1" />
-		<edge from-layer="1552" from-port="2" to-layer="1554" to-port="0" />
-		<edge from-layer="1553" from-port="0" to-layer="1554" to-port="1" />
-		<edge from-layer="1554" from-port="2" to-layer="1623" to-port="0" />
-		<edge from-layer="1555" from-port="0" to-layer="1556" to-port="0" />
-		<edge from-layer="1556" from-port="2" to-layer="1561" to-port="0" />
-		<edge from-layer="1557" from-port="0" to-layer="1561" to-port="1" />
-		<edge from-layer="1558" from-port="0" to-layer="1561" to-port="2" />
-		<edge from-layer="1559" from-port="0" to-layer="1561" to-port="3" />
-		<edge from-layer="1560" from-port="0" to-layer="1561" to-port="4" />
-		<edge from-layer="1561" from-port="5" to-layer="1567" to-port="0" />
-		<edge from-layer="1562" from-port="0" to-layer="1566" to-port="1" />
-		<edge from-layer="1563" from-port="0" to-layer="1566" to-port="2" />
-		<edge from-layer="1564" from-port="0" to-layer="1566" to-port="3" />
-		<edge from-layer="1565" from-port="0" to-layer="1566" to-port="4" />
-		<edge from-layer="1566" from-port="5" to-layer="1567" to-port="1" />
-		<edge from-layer="1567" from-port="2" to-layer="1572" to-port="0" />
-		<edge from-layer="1568" from-port="0" to-layer="1572" to-port="1" />
-		<edge from-layer="1569" from-port="0" to-layer="1572" to-port="2" />
-		<edge from-layer="1570" from-port="0" to-layer="1572" to-port="3" />
-		<edge from-layer="1571" from-port="0" to-layer="1572" to-port="4" />
-		<edge from-layer="1572" from-port="5" to-layer="1589" to-port="0" />
-		<edge from-layer="1572" from-port="5" to-layer="1577" to-port="0" />
-		<edge from-layer="1573" from-port="0" to-layer="1574" to-port="0" />
-		<edge from-layer="1574" from-port="1" to-layer="1576" to-port="0" />
-		<edge from-layer="1575" from-port="0" to-layer="1576" to-port="1" />
-		<edge from-layer="1576" from-port="2" to-layer="1577" to-port="1" />
-		<edge from-layer="1577" from-port="2" to-layer="1579" to-port="0" />
-		<edge from-layer="1578" from-port="0" to-layer="1579" to-port="1" />
-		<edge from-layer="1579" from-port="2" to-layer="2653" to-port="0" />
-		<edge from-layer="1579" from-port="2" to-layer="1581" to-port="0" />
-		<edge from-layer="1580" from-port="0" to-layer="1581" to-port="1" />
-		<edge from-layer="1581" from-port="2" to-layer="1582" to-port="0" />
-		<edge from-layer="1582" from-port="1" to-layer="1587" to-port="0" />
-		<edge from-layer="1583" from-port="0" to-layer="1587" to-port="1" />
-		<edge from-layer="1584" from-port="0" to-layer="1587" to-port="2" />
-		<edge from-layer="1585" from-port="0" to-layer="1587" to-port="3" />
-		<edge from-layer="1586" from-port="0" to-layer="1587" to-port="4" />
-		<edge from-layer="1587" from-port="5" to-layer="1590" to-port="0" />
-		<edge from-layer="1588" from-port="0" to-layer="1589" to-port="1" />
-		<edge from-layer="1589" from-port="2" to-layer="1590" to-port="1" />
-		<edge from-layer="1590" from-port="2" to-layer="1595" to-port="0" />
-		<edge from-layer="1591" from-port="0" to-layer="1595" to-port="1" />
-		<edge from-layer="1592" from-port="0" to-layer="1595" to-port="2" />
-		<edge from-layer="1593" from-port="0" to-layer="1595" to-port="3" />
-		<edge from-layer="1594" from-port="0" to-layer="1595" to-port="4" />
-		<edge from-layer="1595" from-port="5" to-layer="1600" to-port="0" />
-		<edge from-layer="1595" from-port="5" to-layer="1616" to-port="0" />
-		<edge from-layer="1596" from-port="0" to-layer="1597" to-port="0" />
-		<edge from-layer="1597" from-port="1" to-layer="1599" to-port="0" />
-		<edge from-layer="1598" from-port="0" to-layer="1599" to-port="1" />
-		<edge from-layer="1599" from-port="2" to-layer="1600" to-port="1" />
-		<edge from-layer="1600" from-port="2" to-layer="1602" to-port="0" />
-		<edge from-layer="1601" from-port="0" to-layer="1602" to-port="1" />
-		<edge from-layer="1602" from-port="2" to-layer="1607" to-port="0" />
-		<edge from-layer="1603" from-port="0" to-layer="1607" to-port="1" />
-		<edge from-layer="1604" from-port="0" to-layer="1607" to-port="2" />
-		<edge from-layer="1605" from-port="0" to-layer="1607" to-port="3" />
-		<edge from-layer="1606" from-port="0" to-layer="1607" to-port="4" />
-		<edge from-layer="1607" from-port="5" to-layer="1609" to-port="0" />
-		<edge from-layer="1608" from-port="0" to-layer="1609" to-port="1" />
-		<edge from-layer="1609" from-port="2" to-layer="1611" to-port="0" />
-		<edge from-layer="1610" from-port="0" to-layer="1611" to-port="1" />
-		<edge from-layer="1611" from-port="2" to-layer="1623" to-port="1" />
-		<edge from-layer="1612" from-port="0" to-layer="1613" to-port="0" />
-		<edge from-layer="1613" from-port="1" to-layer="1615" to-port="0" />
-		<edge from-layer="1614" from-port="0" to-layer="1615" to-port="1" />
-		<edge from-layer="1615" from-port="2" to-layer="1616" to-port="1" />
-		<edge from-layer="1616" from-port="2" to-layer="1618" to-port="0" />
-		<edge from-layer="1617" from-port="0" to-layer="1618" to-port="1" />
-		<edge from-layer="1618" from-port="2" to-layer="1620" to-port="0" />
-		<edge from-layer="1619" from-port="0" to-layer="1620" to-port="1" />
-		<edge from-layer="1620" from-port="2" to-layer="1622" to-port="0" />
-		<edge from-layer="1621" from-port="0" to-layer="1622" to-port="1" />
-		<edge from-layer="1622" from-port="2" to-layer="1623" to-port="2" />
-		<edge from-layer="1623" from-port="3" to-layer="1628" to-port="0" />
-		<edge from-layer="1624" from-port="0" to-layer="1628" to-port="1" />
-		<edge from-layer="1625" from-port="0" to-layer="1628" to-port="2" />
-		<edge from-layer="1626" from-port="0" to-layer="1628" to-port="3" />
-		<edge from-layer="1627" from-port="0" to-layer="1628" to-port="4" />
-		<edge from-layer="1628" from-port="5" to-layer="1630" to-port="0" />
-		<edge from-layer="1629" from-port="0" to-layer="1630" to-port="1" />
-		<edge from-layer="1630" from-port="2" to-layer="1632" to-port="0" />
-		<edge from-layer="1631" from-port="0" to-layer="1632" to-port="1" />
-		<edge from-layer="1632" from-port="2" to-layer="1637" to-port="0" />
-		<edge from-layer="1633" from-port="0" to-layer="1634" to-port="0" />
-		<edge from-layer="1634" from-port="1" to-layer="1636" to-port="0" />
-		<edge from-layer="1635" from-port="0" to-layer="1636" to-port="1" />
-		<edge from-layer="1636" from-port="2" to-layer="1637" to-port="1" />
-		<edge from-layer="1637" from-port="2" to-layer="1639" to-port="0" />
-		<edge from-layer="1638" from-port="0" to-layer="1639" to-port="1" />
-		<edge from-layer="1639" from-port="2" to-layer="1644" to-port="0" />
-		<edge from-layer="1640" from-port="0" to-layer="1644" to-port="1" />
-		<edge from-layer="1641" from-port="0" to-layer="1644" to-port="2" />
-		<edge from-layer="1642" from-port="0" to-layer="1644" to-port="3" />
-		<edge from-layer="1643" from-port="0" to-layer="1644" to-port="4" />
-		<edge from-layer="1644" from-port="5" to-layer="1645" to-port="1" />
-		<edge from-layer="1645" from-port="2" to-layer="1650" to-port="0" />
-		<edge from-layer="1646" from-port="0" to-layer="1650" to-port="1" />
-		<edge from-layer="1647" from-port="0" to-layer="1650" to-port="2" />
-		<edge from-layer="1648" from-port="0" to-layer="1650" to-port="3" />
-		<edge from-layer="1649" from-port="0" to-layer="1650" to-port="4" />
-		<edge from-layer="1650" from-port="5" to-layer="1652" to-port="0" />
-		<edge from-layer="1651" from-port="0" to-layer="1652" to-port="1" />
-		<edge from-layer="1652" from-port="2" to-layer="1654" to-port="0" />
-		<edge from-layer="1653" from-port="0" to-layer="1654" to-port="1" />
-		<edge from-layer="1654" from-port="2" to-layer="1656" to-port="0" />
-		<edge from-layer="1655" from-port="0" to-layer="1656" to-port="1" />
-		<edge from-layer="1656" from-port="2" to-layer="1658" to-port="0" />
-		<edge from-layer="1657" from-port="0" to-layer="1658" to-port="1" />
-		<edge from-layer="1658" from-port="2" to-layer="1659" to-port="0" />
-		<edge from-layer="1659" from-port="2" to-layer="1660" to-port="1" />
-		<edge from-layer="1660" from-port="3" to-layer="1665" to-port="0" />
-		<edge from-layer="1661" from-port="0" to-layer="1665" to-port="1" />
-		<edge from-layer="1662" from-port="0" to-layer="1665" to-port="2" />
-		<edge from-layer="1663" from-port="0" to-layer="1665" to-port="3" />
-		<edge from-layer="1664" from-port="0" to-layer="1665" to-port="4" />
-		<edge from-layer="1665" from-port="5" to-layer="1670" to-port="0" />
-		<edge from-layer="1665" from-port="5" to-layer="1695" to-port="0" />
-		<edge from-layer="1666" from-port="0" to-layer="1667" to-port="0" />
-		<edge from-layer="1667" from-port="1" to-layer="1669" to-port="0" />
-		<edge from-layer="1668" from-port="0" to-layer="1669" to-port="1" />
-		<edge from-layer="1669" from-port="2" to-layer="1670" to-port="1" />
-		<edge from-layer="1670" from-port="2" to-layer="1672" to-port="0" />
-		<edge from-layer="1671" from-port="0" to-layer="1672" to-port="1" />
-		<edge from-layer="1672" from-port="2" to-layer="1674" to-port="0" />
-		<edge from-layer="1673" from-port="0" to-layer="1674" to-port="1" />
-		<edge from-layer="1674" from-port="2" to-layer="1676" to-port="0" />
-		<edge from-layer="1675" from-port="0" to-layer="1676" to-port="1" />
-		<edge from-layer="1676" from-port="2" to-layer="1677" to-port="0" />
-		<edge from-layer="1677" from-port="1" to-layer="1682" to-port="0" />
-		<edge from-layer="1678" from-port="0" to-layer="1682" to-port="1" />
-		<edge from-layer="1679" from-port="0" to-layer="1682" to-port="2" />
-		<edge from-layer="1680" from-port="0" to-layer="1682" to-port="3" />
-		<edge from-layer="1681" from-port="0" to-layer="1682" to-port="4" />
-		<edge from-layer="1682" from-port="5" to-layer="1687" to-port="0" />
-		<edge from-layer="1683" from-port="0" to-layer="1684" to-port="0" />
-		<edge from-layer="1684" from-port="1" to-layer="1686" to-port="0" />
-		<edge from-layer="1685" from-port="0" to-layer="1686" to-port="1" />
-		<edge from-layer="1686" from-port="2" to-layer="1687" to-port="1" />
-		<edge from-layer="1687" from-port="2" to-layer="1689" to-port="0" />
-		<edge from-layer="1688" from-port="0" to-layer="1689" to-port="1" />
-		<edge from-layer="1689" from-port="2" to-layer="1694" to-port="0" />
-		<edge from-layer="1690" from-port="0" to-layer="1694" to-port="1" />
-		<edge from-layer="1691" from-port="0" to-layer="1694" to-port="2" />
-		<edge from-layer="1692" from-port="0" to-layer="1694" to-port="3" />
-		<edge from-layer="1693" from-port="0" to-layer="1694" to-port="4" />
-		<edge from-layer="1694" from-port="5" to-layer="1695" to-port="1" />
-		<edge from-layer="1695" from-port="2" to-layer="1700" to-port="0" />
-		<edge from-layer="1696" from-port="0" to-layer="1700" to-port="1" />
-		<edge from-layer="1697" from-port="0" to-layer="1700" to-port="2" />
-		<edge from-layer="1698" from-port="0" to-layer="1700" to-port="3" />
-		<edge from-layer="1699" from-port="0" to-layer="1700" to-port="4" />
-		<edge from-layer="1700" from-port="5" to-layer="1708" to-port="0" />
-		<edge from-layer="1700" from-port="5" to-layer="1702" to-port="0" />
-		<edge from-layer="1701" from-port="0" to-layer="1702" to-port="1" />
-		<edge from-layer="1702" from-port="2" to-layer="1707" to-port="0" />
-		<edge from-layer="1703" from-port="0" to-layer="1707" to-port="1" />
-		<edge from-layer="1704" from-port="0" to-layer="1707" to-port="2" />
-		<edge from-layer="1705" from-port="0" to-layer="1707" to-port="3" />
-		<edge from-layer="1706" from-port="0" to-layer="1707" to-port="4" />
-		<edge from-layer="1707" from-port="5" to-layer="1708" to-port="1" />
-		<edge from-layer="1708" from-port="2" to-layer="1713" to-port="0" />
-		<edge from-layer="1709" from-port="0" to-layer="1713" to-port="1" />
-		<edge from-layer="1710" from-port="0" to-layer="1713" to-port="2" />
-		<edge from-layer="1711" from-port="0" to-layer="1713" to-port="3" />
-		<edge from-layer="1712" from-port="0" to-layer="1713" to-port="4" />
-		<edge from-layer="1713" from-port="5" to-layer="1737" to-port="0" />
-		<edge from-layer="1713" from-port="5" to-layer="1715" to-port="0" />
-		<edge from-layer="1713" from-port="5" to-layer="1715" to-port="1" />
-		<edge from-layer="1714" from-port="0" to-layer="1731" to-port="0" />
-		<edge from-layer="1715" from-port="2" to-layer="1720" to-port="0" />
-		<edge from-layer="1716" from-port="0" to-layer="1720" to-port="1" />
-		<edge from-layer="1717" from-port="0" to-layer="1720" to-port="2" />
-		<edge from-layer="1718" from-port="0" to-layer="1720" to-port="3" />
-		<edge from-layer="1719" from-port="0" to-layer="1720" to-port="4" />
-		<edge from-layer="1720" from-port="5" to-layer="1722" to-port="0" />
-		<edge from-layer="1721" from-port="0" to-layer="1722" to-port="1" />
-		<edge from-layer="1722" from-port="2" to-layer="1724" to-port="0" />
-		<edge from-layer="1723" from-port="0" to-layer="1724" to-port="1" />
-		<edge from-layer="1724" from-port="2" to-layer="1729" to-port="0" />
-		<edge from-layer="1725" from-port="0" to-layer="1729" to-port="1" />
-		<edge from-layer="1726" from-port="0" to-layer="1729" to-port="2" />
-		<edge from-layer="1727" from-port="0" to-layer="1729" to-port="3" />
-		<edge from-layer="1728" from-port="0" to-layer="1729" to-port="4" />
-		<edge from-layer="1729" from-port="5" to-layer="1730" to-port="0" />
-		<edge from-layer="1730" from-port="1" to-layer="1731" to-port="1" />
-		<edge from-layer="1731" from-port="2" to-layer="1736" to-port="0" />
-		<edge from-layer="1732" from-port="0" to-layer="1736" to-port="1" />
-		<edge from-layer="1733" from-port="0" to-layer="1736" to-port="2" />
-		<edge from-layer="1734" from-port="0" to-layer="1736" to-port="3" />
-		<edge from-layer="1735" from-port="0" to-layer="1736" to-port="4" />
-		<edge from-layer="1736" from-port="5" to-layer="1737" to-port="1" />
-		<edge from-layer="1737" from-port="2" to-layer="1739" to-port="0" />
-		<edge from-layer="1738" from-port="0" to-layer="1739" to-port="1" />
-		<edge from-layer="1739" from-port="2" to-layer="1741" to-port="0" />
-		<edge from-layer="1740" from-port="0" to-layer="1741" to-port="1" />
-		<edge from-layer="1741" from-port="2" to-layer="1742" to-port="1" />
-		<edge from-layer="1742" from-port="3" to-layer="1743" to-port="2" />
-		<edge from-layer="1743" from-port="3" to-layer="1748" to-port="0" />
-		<edge from-layer="1744" from-port="0" to-layer="1748" to-port="1" />
-		<edge from-layer="1745" from-port="0" to-layer="1748" to-port="2" />
-		<edge from-layer="1746" from-port="0" to-layer="1748" to-port="3" />
-		<edge from-layer="1747" from-port="0" to-layer="1748" to-port="4" />
-		<edge from-layer="1748" from-port="5" to-layer="1753" to-port="0" />
-		<edge from-layer="1749" from-port="0" to-layer="1750" to-port="0" />
-		<edge from-layer="1750" from-port="1" to-layer="1752" to-port="0" />
-		<edge from-layer="1751" from-port="0" to-layer="1752" to-port="1" />
-		<edge from-layer="1752" from-port="2" to-layer="1753" to-port="1" />
-		<edge from-layer="1753" from-port="2" to-layer="1755" to-port="0" />
-		<edge from-layer="1754" from-port="0" to-layer="1755" to-port="1" />
-		<edge from-layer="1755" from-port="2" to-layer="1760" to-port="0" />
-		<edge from-layer="1756" from-port="0" to-layer="1760" to-port="1" />
-		<edge from-layer="1757" from-port="0" to-layer="1760" to-port="2" />
-		<edge from-layer="1758" from-port="0" to-layer="1760" to-port="3" />
-		<edge from-layer="1759" from-port="0" to-layer="1760" to-port="4" />
-		<edge from-layer="1760" from-port="5" to-layer="1763" to-port="0" />
-		<edge from-layer="1761" from-port="0" to-layer="1763" to-port="1" />
-		<edge from-layer="1762" from-port="0" to-layer="1763" to-port="2" />
-		<edge from-layer="1763" from-port="3" to-layer="1768" to-port="0" />
-		<edge from-layer="1764" from-port="0" to-layer="1768" to-port="1" />
-		<edge from-layer="1765" from-port="0" to-layer="1768" to-port="2" />
-		<edge from-layer="1766" from-port="0" to-layer="1768" to-port="3" />
-		<edge from-layer="1767" from-port="0" to-layer="1768" to-port="4" />
-		<edge from-layer="1768" from-port="5" to-layer="2236" to-port="0" />
-		<edge from-layer="1769" from-port="2" to-layer="1774" to-port="0" />
-		<edge from-layer="1770" from-port="0" to-layer="1771" to-port="0" />
-		<edge from-layer="1771" from-port="1" to-layer="1773" to-port="0" />
-		<edge from-layer="1772" from-port="0" to-layer="1773" to-port="1" />
-		<edge from-layer="1773" from-port="2" to-layer="1774" to-port="1" />
-		<edge from-layer="1774" from-port="2" to-layer="1776" to-port="0" />
-		<edge from-layer="1775" from-port="0" to-layer="1776" to-port="1" />
-		<edge from-layer="1776" from-port="2" to-layer="2209" to-port="2" />
-		<edge from-layer="1776" from-port="2" to-layer="2127" to-port="2" />
-		<edge from-layer="1776" from-port="2" to-layer="1826" to-port="0" />
-		<edge from-layer="1776" from-port="2" to-layer="2033" to-port="0" />
-		<edge from-layer="1776" from-port="2" to-layer="1919" to-port="0" />
-		<edge from-layer="1776" from-port="2" to-layer="1922" to-port="2" />
-		<edge from-layer="1776" from-port="2" to-layer="1801" to-port="0" />
-		<edge from-layer="1776" from-port="2" to-layer="1781" to-port="0" />
-		<edge from-layer="1777" from-port="0" to-layer="1781" to-port="1" />
-		<edge from-layer="1778" from-port="0" to-layer="1781" to-port="2" />
-		<edge from-layer="1779" from-port="0" to-layer="1781" to-port="3" />
-		<edge from-layer="1780" from-port="0" to-layer="1781" to-port="4" />
-		<edge from-layer="1781" from-port="5" to-layer="1786" to-port="0" />
-		<edge from-layer="1782" from-port="0" to-layer="1783" to-port="0" />
-		<edge from-layer="1783" from-port="1" to-layer="1785" to-port="0" />
-		<edge from-layer="1784" from-port="0" to-layer="1785" to-port="1" />
-		<edge from-layer="1785" from-port="2" to-layer="1786" to-port="1" />
-		<edge from-layer="1786" from-port="2" to-layer="1788" to-port="0" />
-		<edge from-layer="1787" from-port="0" to-layer="1788" to-port="1" />
-		<edge from-layer="1788" from-port="2" to-layer="1789" to-port="0" />
-		<edge from-layer="1789" from-port="1" to-layer="1794" to-port="0" />
-		<edge from-layer="1790" from-port="0" to-layer="1794" to-port="1" />
-		<edge from-layer="1791" from-port="0" to-layer="1794" to-port="2" />
-		<edge from-layer="1792" from-port="0" to-layer="1794" to-port="3" />
-		<edge from-layer="1793" from-port="0" to-layer="1794" to-port="4" />
-		<edge from-layer="1794" from-port="5" to-layer="2023" to-port="1" />
-		<edge from-layer="1794" from-port="5" to-layer="2005" to-port="0" />
-		<edge from-layer="1794" from-port="5" to-layer="1796" to-port="0" />
-		<edge from-layer="1794" from-port="5" to-layer="1827" to-port="0" />
-		<edge from-layer="1795" from-port="0" to-layer="1796" to-port="1" />
-		<edge from-layer="1796" from-port="2" to-layer="2210" to-port="0" />
-		<edge from-layer="1796" from-port="2" to-layer="1922" to-port="0" />
-		<edge from-layer="1797" from-port="0" to-layer="1801" to-port="1" />
-		<edge from-layer="1798" from-port="0" to-layer="1801" to-port="2" />
-		<edge from-layer="1799" from-port="0" to-layer="1801" to-port="3" />
-		<edge from-layer="1800" from-port="0" to-layer="1801" to-port="4" />
-		<edge from-layer="1801" from-port="5" to-layer="1803" to-port="0" />
+		<edge from-layer="1536" from-port="2" to-layer="1741" to-port="1" />
+		<edge from-layer="1537" from-port="1" to-layer="1659" to-port="0" />
+		<edge from-layer="1538" from-port="0" to-layer="1539" to-port="0" />
+		<edge from-layer="1539" from-port="1" to-layer="1541" to-port="0" />
+		<edge from-layer="1540" from-port="0" to-layer="1541" to-port="1" />
+		<edge from-layer="1541" from-port="2" to-layer="1542" to-port="1" />
+		<edge from-layer="1542" from-port="2" to-layer="1544" to-port="0" />
+		<edge from-layer="1543" from-port="0" to-layer="1544" to-port="1" />
+		<edge from-layer="1544" from-port="2" to-layer="1549" to-port="0" />
+		<edge from-layer="1545" from-port="0" to-layer="1549" to-port="1" />
+		<edge from-layer="1546" from-port="0" to-layer="1549" to-port="2" />
+		<edge from-layer="1547" from-port="0" to-layer="1549" to-port="3" />
+		<edge from-layer="1548" from-port="0" to-layer="1549" to-port="4" />
+		<edge from-layer="1549" from-port="5" to-layer="1551" to-port="0" />
+		<edge from-layer="1550" from-port="0" to-layer="1551" to-port="1" />
+		<edge from-layer="1551" from-port="2" to-layer="1553" to-port="0" />
+		<edge from-layer="1552" from-port="0" to-layer="1553" to-port="1" />
+		<edge from-layer="1553" from-port="2" to-layer="1622" to-port="0" />
+		<edge from-layer="1554" from-port="0" to-layer="1555" to-port="0" />
+		<edge from-layer="1555" from-port="2" to-layer="1560" to-port="0" />
+		<edge from-layer="1556" from-port="0" to-layer="1560" to-port="1" />
+		<edge from-layer="1557" from-port="0" to-layer="1560" to-port="2" />
+		<edge from-layer="1558" from-port="0" to-layer="1560" to-port="3" />
+		<edge from-layer="1559" from-port="0" to-layer="1560" to-port="4" />
+		<edge from-layer="1560" from-port="5" to-layer="1566" to-port="0" />
+		<edge from-layer="1561" from-port="0" to-layer="1565" to-port="1" />
+		<edge from-layer="1562" from-port="0" to-layer="1565" to-port="2" />
+		<edge from-layer="1563" from-port="0" to-layer="1565" to-port="3" />
+		<edge from-layer="1564" from-port="0" to-layer="1565" to-port="4" />
+		<edge from-layer="1565" from-port="5" to-layer="1566" to-port="1" />
+		<edge from-layer="1566" from-port="2" to-layer="1571" to-port="0" />
+		<edge from-layer="1567" from-port="0" to-layer="1571" to-port="1" />
+		<edge from-layer="1568" from-port="0" to-layer="1571" to-port="2" />
+		<edge from-layer="1569" from-port="0" to-layer="1571" to-port="3" />
+		<edge from-layer="1570" from-port="0" to-layer="1571" to-port="4" />
+		<edge from-layer="1571" from-port="5" to-layer="1588" to-port="0" />
+		<edge from-layer="1571" from-port="5" to-layer="1576" to-port="0" />
+		<edge from-layer="1572" from-port="0" to-layer="1573" to-port="0" />
+		<edge from-layer="1573" from-port="1" to-layer="1575" to-port="0" />
+		<edge from-layer="1574" from-port="0" to-layer="1575" to-port="1" />
+		<edge from-layer="1575" from-port="2" to-layer="1576" to-port="1" />
+		<edge from-layer="1576" from-port="2" to-layer="1578" to-port="0" />
+		<edge from-layer="1577" from-port="0" to-layer="1578" to-port="1" />
+		<edge from-layer="1578" from-port="2" to-layer="1580" to-port="0" />
+		<edge from-layer="1579" from-port="0" to-layer="1580" to-port="1" />
+		<edge from-layer="1580" from-port="2" to-layer="1581" to-port="0" />
+		<edge from-layer="1581" from-port="1" to-layer="1586" to-port="0" />
+		<edge from-layer="1582" from-port="0" to-layer="1586" to-port="1" />
+		<edge from-layer="1583" from-port="0" to-layer="1586" to-port="2" />
+		<edge from-layer="1584" from-port="0" to-layer="1586" to-port="3" />
+		<edge from-layer="1585" from-port="0" to-layer="1586" to-port="4" />
+		<edge from-layer="1586" from-port="5" to-layer="1589" to-port="0" />
+		<edge from-layer="1587" from-port="0" to-layer="1588" to-port="1" />
+		<edge from-layer="1588" from-port="2" to-layer="1589" to-port="1" />
+		<edge from-layer="1589" from-port="2" to-layer="1594" to-port="0" />
+		<edge from-layer="1590" from-port="0" to-layer="1594" to-port="1" />
+		<edge from-layer="1591" from-port="0" to-layer="1594" to-port="2" />
+		<edge from-layer="1592" from-port="0" to-layer="1594" to-port="3" />
+		<edge from-layer="1593" from-port="0" to-layer="1594" to-port="4" />
+		<edge from-layer="1594" from-port="5" to-layer="1599" to-port="0" />
+		<edge from-layer="1594" from-port="5" to-layer="1615" to-port="0" />
+		<edge from-layer="1595" from-port="0" to-layer="1596" to-port="0" />
+		<edge from-layer="1596" from-port="1" to-layer="1598" to-port="0" />
+		<edge from-layer="1597" from-port="0" to-layer="1598" to-port="1" />
+		<edge from-layer="1598" from-port="2" to-layer="1599" to-port="1" />
+		<edge from-layer="1599" from-port="2" to-layer="1601" to-port="0" />
+		<edge from-layer="1600" from-port="0" to-layer="1601" to-port="1" />
+		<edge from-layer="1601" from-port="2" to-layer="1606" to-port="0" />
+		<edge from-layer="1602" from-port="0" to-layer="1606" to-port="1" />
+		<edge from-layer="1603" from-port="0" to-layer="1606" to-port="2" />
+		<edge from-layer="1604" from-port="0" to-layer="1606" to-port="3" />
+		<edge from-layer="1605" from-port="0" to-layer="1606" to-port="4" />
+		<edge from-layer="1606" from-port="5" to-layer="1608" to-port="0" />
+		<edge from-layer="1607" from-port="0" to-layer="1608" to-port="1" />
+		<edge from-layer="1608" from-port="2" to-layer="1610" to-port="0" />
+		<edge from-layer="1609" from-port="0" to-layer="1610" to-port="1" />
+		<edge from-layer="1610" from-port="2" to-layer="1622" to-port="1" />
+		<edge from-layer="1611" from-port="0" to-layer="1612" to-port="0" />
+		<edge from-layer="1612" from-port="1" to-layer="1614" to-port="0" />
+		<edge from-layer="1613" from-port="0" to-layer="1614" to-port="1" />
+		<edge from-layer="1614" from-port="2" to-layer="1615" to-port="1" />
+		<edge from-layer="1615" from-port="2" to-layer="1617" to-port="0" />
+		<edge from-layer="1616" from-port="0" to-layer="1617" to-port="1" />
+		<edge from-layer="1617" from-port="2" to-layer="1619" to-port="0" />
+		<edge from-layer="1618" from-port="0" to-layer="1619" to-port="1" />
+		<edge from-layer="1619" from-port="2" to-layer="1621" to-port="0" />
+		<edge from-layer="1620" from-port="0" to-layer="1621" to-port="1" />
+		<edge from-layer="1621" from-port="2" to-layer="1622" to-port="2" />
+		<edge from-layer="1622" from-port="3" to-layer="1627" to-port="0" />
+		<edge from-layer="1623" from-port="0" to-layer="1627" to-port="1" />
+		<edge from-layer="1624" from-port="0" to-layer="1627" to-port="2" />
+		<edge from-layer="1625" from-port="0" to-layer="1627" to-port="3" />
+		<edge from-layer="1626" from-port="0" to-layer="1627" to-port="4" />
+		<edge from-layer="1627" from-port="5" to-layer="1629" to-port="0" />
+		<edge from-layer="1628" from-port="0" to-layer="1629" to-port="1" />
+		<edge from-layer="1629" from-port="2" to-layer="1631" to-port="0" />
+		<edge from-layer="1630" from-port="0" to-layer="1631" to-port="1" />
+		<edge from-layer="1631" from-port="2" to-layer="1636" to-port="0" />
+		<edge from-layer="1632" from-port="0" to-layer="1633" to-port="0" />
+		<edge from-layer="1633" from-port="1" to-layer="1635" to-port="0" />
+		<edge from-layer="1634" from-port="0" to-layer="1635" to-port="1" />
+		<edge from-layer="1635" from-port="2" to-layer="1636" to-port="1" />
+		<edge from-layer="1636" from-port="2" to-layer="1638" to-port="0" />
+		<edge from-layer="1637" from-port="0" to-layer="1638" to-port="1" />
+		<edge from-layer="1638" from-port="2" to-layer="1643" to-port="0" />
+		<edge from-layer="1639" from-port="0" to-layer="1643" to-port="1" />
+		<edge from-layer="1640" from-port="0" to-layer="1643" to-port="2" />
+		<edge from-layer="1641" from-port="0" to-layer="1643" to-port="3" />
+		<edge from-layer="1642" from-port="0" to-layer="1643" to-port="4" />
+		<edge from-layer="1643" from-port="5" to-layer="1644" to-port="1" />
+		<edge from-layer="1644" from-port="2" to-layer="1649" to-port="0" />
+		<edge from-layer="1645" from-port="0" to-layer="1649" to-port="1" />
+		<edge from-layer="1646" from-port="0" to-layer="1649" to-port="2" />
+		<edge from-layer="1647" from-port="0" to-layer="1649" to-port="3" />
+		<edge from-layer="1648" from-port="0" to-layer="1649" to-port="4" />
+		<edge from-layer="1649" from-port="5" to-layer="1651" to-port="0" />
+		<edge from-layer="1650" from-port="0" to-layer="1651" to-port="1" />
+		<edge from-layer="1651" from-port="2" to-layer="1653" to-port="0" />
+		<edge from-layer="1652" from-port="0" to-layer="1653" to-port="1" />
+		<edge from-layer="1653" from-port="2" to-layer="1655" to-port="0" />
+		<edge from-layer="1654" from-port="0" to-layer="1655" to-port="1" />
+		<edge from-layer="1655" from-port="2" to-layer="1657" to-port="0" />
+		<edge from-layer="1656" from-port="0" to-layer="1657" to-port="1" />
+		<edge from-layer="1657" from-port="2" to-layer="1658" to-port="0" />
+		<edge from-layer="1658" from-port="2" to-layer="1659" to-port="1" />
+		<edge from-layer="1659" from-port="3" to-layer="1664" to-port="0" />
+		<edge from-layer="1660" from-port="0" to-layer="1664" to-port="1" />
+		<edge from-layer="1661" from-port="0" to-layer="1664" to-port="2" />
+		<edge from-layer="1662" from-port="0" to-layer="1664" to-port="3" />
+		<edge from-layer="1663" from-port="0" to-layer="1664" to-port="4" />
+		<edge from-layer="1664" from-port="5" to-layer="1669" to-port="0" />
+		<edge from-layer="1664" from-port="5" to-layer="1694" to-port="0" />
+		<edge from-layer="1665" from-port="0" to-layer="1666" to-port="0" />
+		<edge from-layer="1666" from-port="1" to-layer="1668" to-port="0" />
+		<edge from-layer="1667" from-port="0" to-layer="1668" to-port="1" />
+		<edge from-layer="1668" from-port="2" to-layer="1669" to-port="1" />
+		<edge from-layer="1669" from-port="2" to-layer="1671" to-port="0" />
+		<edge from-layer="1670" from-port="0" to-layer="1671" to-port="1" />
+		<edge from-layer="1671" from-port="2" to-layer="1673" to-port="0" />
+		<edge from-layer="1672" from-port="0" to-layer="1673" to-port="1" />
+		<edge from-layer="1673" from-port="2" to-layer="1675" to-port="0" />
+		<edge from-layer="1674" from-port="0" to-layer="1675" to-port="1" />
+		<edge from-layer="1675" from-port="2" to-layer="1676" to-port="0" />
+		<edge from-layer="1676" from-port="1" to-layer="1681" to-port="0" />
+		<edge from-layer="1677" from-port="0" to-layer="1681" to-port="1" />
+		<edge from-layer="1678" from-port="0" to-layer="1681" to-port="2" />
+		<edge from-layer="1679" from-port="0" to-layer="1681" to-port="3" />
+		<edge from-layer="1680" from-port="0" to-layer="1681" to-port="4" />
+		<edge from-layer="1681" from-port="5" to-layer="1686" to-port="0" />
+		<edge from-layer="1682" from-port="0" to-layer="1683" to-port="0" />
+		<edge from-layer="1683" from-port="1" to-layer="1685" to-port="0" />
+		<edge from-layer="1684" from-port="0" to-layer="1685" to-port="1" />
+		<edge from-layer="1685" from-port="2" to-layer="1686" to-port="1" />
+		<edge from-layer="1686" from-port="2" to-layer="1688" to-port="0" />
+		<edge from-layer="1687" from-port="0" to-layer="1688" to-port="1" />
+		<edge from-layer="1688" from-port="2" to-layer="1693" to-port="0" />
+		<edge from-layer="1689" from-port="0" to-layer="1693" to-port="1" />
+		<edge from-layer="1690" from-port="0" to-layer="1693" to-port="2" />
+		<edge from-layer="1691" from-port="0" to-layer="1693" to-port="3" />
+		<edge from-layer="1692" from-port="0" to-layer="1693" to-port="4" />
+		<edge from-layer="1693" from-port="5" to-layer="1694" to-port="1" />
+		<edge from-layer="1694" from-port="2" to-layer="1699" to-port="0" />
+		<edge from-layer="1695" from-port="0" to-layer="1699" to-port="1" />
+		<edge from-layer="1696" from-port="0" to-layer="1699" to-port="2" />
+		<edge from-layer="1697" from-port="0" to-layer="1699" to-port="3" />
+		<edge from-layer="1698" from-port="0" to-layer="1699" to-port="4" />
+		<edge from-layer="1699" from-port="5" to-layer="1707" to-port="0" />
+		<edge from-layer="1699" from-port="5" to-layer="1701" to-port="0" />
+		<edge from-layer="1700" from-port="0" to-layer="1701" to-port="1" />
+		<edge from-layer="1701" from-port="2" to-layer="1706" to-port="0" />
+		<edge from-layer="1702" from-port="0" to-layer="1706" to-port="1" />
+		<edge from-layer="1703" from-port="0" to-layer="1706" to-port="2" />
+		<edge from-layer="1704" from-port="0" to-layer="1706" to-port="3" />
+		<edge from-layer="1705" from-port="0" to-layer="1706" to-port="4" />
+		<edge from-layer="1706" from-port="5" to-layer="1707" to-port="1" />
+		<edge from-layer="1707" from-port="2" to-layer="1712" to-port="0" />
+		<edge from-layer="1708" from-port="0" to-layer="1712" to-port="1" />
+		<edge from-layer="1709" from-port="0" to-layer="1712" to-port="2" />
+		<edge from-layer="1710" from-port="0" to-layer="1712" to-port="3" />
+		<edge from-layer="1711" from-port="0" to-layer="1712" to-port="4" />
+		<edge from-layer="1712" from-port="5" to-layer="1736" to-port="0" />
+		<edge from-layer="1712" from-port="5" to-layer="1714" to-port="1" />
+		<edge from-layer="1712" from-port="5" to-layer="1714" to-port="0" />
+		<edge from-layer="1713" from-port="0" to-layer="1730" to-port="0" />
+		<edge from-layer="1714" from-port="2" to-layer="1719" to-port="0" />
+		<edge from-layer="1715" from-port="0" to-layer="1719" to-port="1" />
+		<edge from-layer="1716" from-port="0" to-layer="1719" to-port="2" />
+		<edge from-layer="1717" from-port="0" to-layer="1719" to-port="3" />
+		<edge from-layer="1718" from-port="0" to-layer="1719" to-port="4" />
+		<edge from-layer="1719" from-port="5" to-layer="1721" to-port="0" />
+		<edge from-layer="1720" from-port="0" to-layer="1721" to-port="1" />
+		<edge from-layer="1721" from-port="2" to-layer="1723" to-port="0" />
+		<edge from-layer="1722" from-port="0" to-layer="1723" to-port="1" />
+		<edge from-layer="1723" from-port="2" to-layer="1728" to-port="0" />
+		<edge from-layer="1724" from-port="0" to-layer="1728" to-port="1" />
+		<edge from-layer="1725" from-port="0" to-layer="1728" to-port="2" />
+		<edge from-layer="1726" from-port="0" to-layer="1728" to-port="3" />
+		<edge from-layer="1727" from-port="0" to-layer="1728" to-port="4" />
+		<edge from-layer="1728" from-port="5" to-layer="1729" to-port="0" />
+		<edge from-layer="1729" from-port="1" to-layer="1730" to-port="1" />
+		<edge from-layer="1730" from-port="2" to-layer="1735" to-port="0" />
+		<edge from-layer="1731" from-port="0" to-layer="1735" to-port="1" />
+		<edge from-layer="1732" from-port="0" to-layer="1735" to-port="2" />
+		<edge from-layer="1733" from-port="0" to-layer="1735" to-port="3" />
+		<edge from-layer="1734" from-port="0" to-layer="1735" to-port="4" />
+		<edge from-layer="1735" from-port="5" to-layer="1736" to-port="1" />
+		<edge from-layer="1736" from-port="2" to-layer="1738" to-port="0" />
+		<edge from-layer="1737" from-port="0" to-layer="1738" to-port="1" />
+		<edge from-layer="1738" from-port="2" to-layer="1740" to-port="0" />
+		<edge from-layer="1739" from-port="0" to-layer="1740" to-port="1" />
+		<edge from-layer="1740" from-port="2" to-layer="1741" to-port="2" />
+		<edge from-layer="1741" from-port="3" to-layer="1746" to-port="0" />
+		<edge from-layer="1742" from-port="0" to-layer="1746" to-port="1" />
+		<edge from-layer="1743" from-port="0" to-layer="1746" to-port="2" />
+		<edge from-layer="1744" from-port="0" to-layer="1746" to-port="3" />
+		<edge from-layer="1745" from-port="0" to-layer="1746" to-port="4" />
+		<edge from-layer="1746" from-port="5" to-layer="1751" to-port="0" />
+		<edge from-layer="1747" from-port="0" to-layer="1748" to-port="0" />
+		<edge from-layer="1748" from-port="1" to-layer="1750" to-port="0" />
+		<edge from-layer="1749" from-port="0" to-layer="1750" to-port="1" />
+		<edge from-layer="1750" from-port="2" to-layer="1751" to-port="1" />
+		<edge from-layer="1751" from-port="2" to-layer="1753" to-port="0" />
+		<edge from-layer="1752" from-port="0" to-layer="1753" to-port="1" />
+		<edge from-layer="1753" from-port="2" to-layer="1758" to-port="0" />
+		<edge from-layer="1754" from-port="0" to-layer="1758" to-port="1" />
+		<edge from-layer="1755" from-port="0" to-layer="1758" to-port="2" />
+		<edge from-layer="1756" from-port="0" to-layer="1758" to-port="3" />
+		<edge from-layer="1757" from-port="0" to-layer="1758" to-port="4" />
+		<edge from-layer="1758" from-port="5" to-layer="1761" to-port="0" />
+		<edge from-layer="1759" from-port="0" to-layer="1761" to-port="1" />
+		<edge from-layer="1760" from-port="0" to-layer="1761" to-port="2" />
+		<edge from-layer="1761" from-port="3" to-layer="1766" to-port="0" />
+		<edge from-layer="1762" from-port="0" to-layer="1766" to-port="1" />
+		<edge from-layer="1763" from-port="0" to-layer="1766" to-port="2" />
+		<edge from-layer="1764" from-port="0" to-layer="1766" to-port="3" />
+		<edge from-layer="1765" from-port="0" to-layer="1766" to-port="4" />
+		<edge from-layer="1766" from-port="5" to-layer="2232" to-port="0" />
+		<edge from-layer="1767" from-port="2" to-layer="1772" to-port="0" />
+		<edge from-layer="1768" from-port="0" to-layer="1769" to-port="0" />
+		<edge from-layer="1769" from-port="1" to-layer="1771" to-port="0" />
+		<edge from-layer="1770" from-port="0" to-layer="1771" to-port="1" />
+		<edge from-layer="1771" from-port="2" to-layer="1772" to-port="1" />
+		<edge from-layer="1772" from-port="2" to-layer="1774" to-port="0" />
+		<edge from-layer="1773" from-port="0" to-layer="1774" to-port="1" />
+		<edge from-layer="1774" from-port="2" to-layer="2030" to-port="0" />
+		<edge from-layer="1774" from-port="2" to-layer="1920" to-port="2" />
+		<edge from-layer="1774" from-port="2" to-layer="2124" to-port="2" />
+		<edge from-layer="1774" from-port="2" to-layer="1917" to-port="0" />
+		<edge from-layer="1774" from-port="2" to-layer="1824" to-port="0" />
+		<edge from-layer="1774" from-port="2" to-layer="1799" to-port="0" />
+		<edge from-layer="1774" from-port="2" to-layer="1779" to-port="0" />
+		<edge from-layer="1775" from-port="0" to-layer="1779" to-port="1" />
+		<edge from-layer="1776" from-port="0" to-layer="1779" to-port="2" />
+		<edge from-layer="1777" from-port="0" to-layer="1779" to-port="3" />
+		<edge from-layer="1778" from-port="0" to-layer="1779" to-port="4" />
+		<edge from-layer="1779" from-port="5" to-layer="1784" to-port="0" />
+		<edge from-layer="1780" from-port="0" to-layer="1781" to-port="0" />
+		<edge from-layer="1781" from-port="1" to-layer="1783" to-port="0" />
+		<edge from-layer="1782" from-port="0" to-layer="1783" to-port="1" />
+		<edge from-layer="1783" from-port="2" to-layer="1784" to-port="1" />
+		<edge from-layer="1784" from-port="2" to-layer="1786" to-port="0" />
+		<edge from-layer="1785" from-port="0" to-layer="1786" to-port="1" />
+		<edge from-layer="1786" from-port="2" to-layer="1787" to-port="0" />
+		<edge from-layer="1787" from-port="1" to-layer="1792" to-port="0" />
+		<edge from-layer="1788" from-port="0" to-layer="1792" to-port="1" />
+		<edge from-layer="1789" from-port="0" to-layer="1792" to-port="2" />
+		<edge from-layer="1790" from-port="0" to-layer="1792" to-port="3" />
+		<edge from-layer="1791" from-port="0" to-layer="1792" to-port="4" />
+		<edge from-layer="1792" from-port="5" to-layer="1825" to-port="0" />
+		<edge from-layer="1792" from-port="5" to-layer="1794" to-port="0" />
+		<edge from-layer="1792" from-port="5" to-layer="2020" to-port="1" />
+		<edge from-layer="1793" from-port="0" to-layer="1794" to-port="1" />
+		<edge from-layer="1794" from-port="2" to-layer="2002" to-port="0" />
+		<edge from-layer="1794" from-port="2" to-layer="1920" to-port="0" />
+		<edge from-layer="1794" from-port="2" to-layer="2206" to-port="0" />
+		<edge from-layer="1795" from-port="0" to-layer="1799" to-port="1" />
+		<edge from-layer="1796" from-port="0" to-layer="1799" to-port="2" />
+		<edge from-layer="1797" from-port="0" to-layer="1799" to-port="3" />
+		<edge from-layer="1798" from-port="0" to-layer="1799" to-port="4" />
+		<edge from-layer="1799" from-port="5" to-layer="1801" to-port="0" />
+		<edge from-layer="1800" from-port="0" to-layer="1801" to-port="1" />
+		<edge from-layer="1801" from-port="2" to-layer="2007" to-port="0" />
+		<edge from-layer="1801" from-port="2" to-layer="1808" to-port="0" />
+		<edge from-layer="1801" from-port="2" to-layer="1803" to-port="0" />
 		<edge from-layer="1802" from-port="0" to-layer="1803" to-port="1" />
-		<edge from-layer="1803" from-port="2" to-layer="2010" to-port="0" />
-		<edge from-layer="1803" from-port="2" to-layer="1810" to-port="0" />
-		<edge from-layer="1803" from-port="2" to-layer="1805" to-port="0" />
-		<edge from-layer="1804" from-port="0" to-layer="1805" to-port="1" />
-		<edge from-layer="1805" from-port="2" to-layer="1905" to-port="0" />
-		<edge from-layer="1805" from-port="2" to-layer="2112" to-port="0" />
-		<edge from-layer="1806" from-port="0" to-layer="1807" to-port="0" />
-		<edge from-layer="1807" from-port="1" to-layer="1809" to-port="0" />
-		<edge from-layer="1808" from-port="0" to-layer="1809" to-port="1" />
-		<edge from-layer="1809" from-port="2" to-layer="1810" to-port="1" />
-		<edge from-layer="1810" from-port="2" to-layer="1812" to-port="0" />
-		<edge from-layer="1811" from-port="0" to-layer="1812" to-port="1" />
-		<edge from-layer="1812" from-port="2" to-layer="1817" to-port="0" />
-		<edge from-layer="1813" from-port="0" to-layer="1817" to-port="1" />
-		<edge from-layer="1814" from-port="0" to-layer="1817" to-port="2" />
-		<edge from-layer="1815" from-port="0" to-layer="1817" to-port="3" />
-		<edge from-layer="1816" from-port="0" to-layer="1817" to-port="4" />
-		<edge from-layer="1817" from-port="5" to-layer="1819" to-port="0" />
+		<edge from-layer="1803" from-port="2" to-layer="1903" to-port="0" />
+		<edge from-layer="1803" from-port="2" to-layer="2109" to-port="0" />
+		<edge from-layer="1804" from-port="0" to-layer="1805" to-port="0" />
+		<edge from-layer="1805" from-port="1" to-layer="1807" to-port="0" />
+		<edge from-layer="1806" from-port="0" to-layer="1807" to-port="1" />
+		<edge from-layer="1807" from-port="2" to-layer="1808" to-port="1" />
+		<edge from-layer="1808" from-port="2" to-layer="1810" to-port="0" />
+		<edge from-layer="1809" from-port="0" to-layer="1810" to-port="1" />
+		<edge from-layer="1810" from-port="2" to-layer="1815" to-port="0" />
+		<edge from-layer="1811" from-port="0" to-layer="1815" to-port="1" />
+		<edge from-layer="1812" from-port="0" to-layer="1815" to-port="2" />
+		<edge from-layer="1813" from-port="0" to-layer="1815" to-port="3" />
+		<edge from-layer="1814" from-port="0" to-layer="1815" to-port="4" />
+		<edge from-layer="1815" from-port="5" to-layer="1817" to-port="0" />
+		<edge from-layer="1816" from-port="0" to-layer="1817" to-port="1" />
+		<edge from-layer="1817" from-port="2" to-layer="1819" to-port="0" />
 		<edge from-layer="1818" from-port="0" to-layer="1819" to-port="1" />
-		<edge from-layer="1819" from-port="2" to-layer="1821" to-port="0" />
-		<edge from-layer="1820" from-port="0" to-layer="1821" to-port="1" />
-		<edge from-layer="1821" from-port="2" to-layer="1883" to-port="0" />
-		<edge from-layer="1822" from-port="0" to-layer="1826" to-port="1" />
-		<edge from-layer="1823" from-port="0" to-layer="1826" to-port="2" />
-		<edge from-layer="1824" from-port="0" to-layer="1826" to-port="3" />
-		<edge from-layer="1825" from-port="0" to-layer="1826" to-port="4" />
-		<edge from-layer="1826" from-port="5" to-layer="1827" to-port="1" />
-		<edge from-layer="1827" from-port="2" to-layer="1832" to-port="0" />
-		<edge from-layer="1828" from-port="0" to-layer="1832" to-port="1" />
-		<edge from-layer="1829" from-port="0" to-layer="1832" to-port="2" />
-		<edge from-layer="1830" from-port="0" to-layer="1832" to-port="3" />
-		<edge from-layer="1831" from-port="0" to-layer="1832" to-port="4" />
-		<edge from-layer="1832" from-port="5" to-layer="1837" to-port="0" />
-		<edge from-layer="1832" from-port="5" to-layer="1849" to-port="0" />
-		<edge from-layer="1833" from-port="0" to-layer="1834" to-port="0" />
-		<edge from-layer="1834" from-port="1" to-layer="1836" to-port="0" />
-		<edge from-layer="1835" from-port="0" to-layer="1836" to-port="1" />
-		<edge from-layer="1836" from-port="2" to-layer="1837" to-port="1" />
+		<edge from-layer="1819" from-port="2" to-layer="1881" to-port="0" />
+		<edge from-layer="1820" from-port="0" to-layer="1824" to-port="1" />
+		<edge from-layer="1821" from-port="0" to-layer="1824" to-port="2" />
+		<edge from-layer="1822" from-port="0" to-layer="1824" to-port="3" />
+		<edge from-layer="1823" from-port="0" to-layer="1824" to-port="4" />
+		<edge from-layer="1824" from-port="5" to-layer="1825" to-port="1" />
+		<edge from-layer="1825" from-port="2" to-layer="1830" to-port="0" />
+		<edge from-layer="1826" from-port="0" to-layer="1830" to-port="1" />
+		<edge from-layer="1827" from-port="0" to-layer="1830" to-port="2" />
+		<edge from-layer="1828" from-port="0" to-layer="1830" to-port="3" />
+		<edge from-layer="1829" from-port="0" to-layer="1830" to-port="4" />
+		<edge from-layer="1830" from-port="5" to-layer="1835" to-port="0" />
+		<edge from-layer="1830" from-port="5" to-layer="1847" to-port="0" />
+		<edge from-layer="1831" from-port="0" to-layer="1832" to-port="0" />
+		<edge from-layer="1832" from-port="1" to-layer="1834" to-port="0" />
+		<edge from-layer="1833" from-port="0" to-layer="1834" to-port="1" />
+		<edge from-layer="1834" from-port="2" to-layer="1835" to-port="1" />
+		<edge from-layer="1835" from-port="2" to-layer="1837" to-port="0" />
+		<edge from-layer="1836" from-port="0" to-layer="1837" to-port="1" />
 		<edge from-layer="1837" from-port="2" to-layer="1839" to-port="0" />
 		<edge from-layer="1838" from-port="0" to-layer="1839" to-port="1" />
-		<edge from-layer="1839" from-port="2" to-layer="1841" to-port="0" />
-		<edge from-layer="1840" from-port="0" to-layer="1841" to-port="1" />
-		<edge from-layer="1841" from-port="2" to-layer="1842" to-port="0" />
-		<edge from-layer="1842" from-port="1" to-layer="1847" to-port="0" />
-		<edge from-layer="1843" from-port="0" to-layer="1847" to-port="1" />
-		<edge from-layer="1844" from-port="0" to-layer="1847" to-port="2" />
-		<edge from-layer="1845" from-port="0" to-layer="1847" to-port="3" />
-		<edge from-layer="1846" from-port="0" to-layer="1847" to-port="4" />
-		<edge from-layer="1847" from-port="5" to-layer="1850" to-port="0" />
-		<edge from-layer="1848" from-port="0" to-layer="1849" to-port="1" />
-		<edge from-layer="1849" from-port="2" to-layer="1850" to-port="1" />
-		<edge from-layer="1850" from-port="2" to-layer="1855" to-port="0" />
-		<edge from-layer="1851" from-port="0" to-layer="1855" to-port="1" />
-		<edge from-layer="1852" from-port="0" to-layer="1855" to-port="2" />
-		<edge from-layer="1853" from-port="0" to-layer="1855" to-port="3" />
-		<edge from-layer="1854" from-port="0" to-layer="1855" to-port="4" />
-		<edge from-layer="1855" from-port="5" to-layer="1876" to-port="0" />
-		<edge from-layer="1855" from-port="5" to-layer="1860" to-port="0" />
-		<edge from-layer="1856" from-port="0" to-layer="1857" to-port="0" />
-		<edge from-layer="1857" from-port="1" to-layer="1859" to-port="0" />
-		<edge from-layer="1858" from-port="0" to-layer="1859" to-port="1" />
-		<edge from-layer="1859" from-port="2" to-layer="1860" to-port="1" />
-		<edge from-layer="1860" from-port="2" to-layer="1862" to-port="0" />
-		<edge from-layer="1861" from-port="0" to-layer="1862" to-port="1" />
-		<edge from-layer="1862" from-port="2" to-layer="1867" to-port="0" />
-		<edge from-layer="1863" from-port="0" to-layer="1867" to-port="1" />
-		<edge from-layer="1864" from-port="0" to-layer="1867" to-port="2" />
-		<edge from-layer="1865" from-port="0" to-layer="1867" to-port="3" />
-		<edge from-layer="1866" from-port="0" to-layer="1867" to-port="4" />
-		<edge from-layer="1867" from-port="5" to-layer="1869" to-port="0" />
+		<edge from-layer="1839" from-port="2" to-layer="1840" to-port="0" />
+		<edge from-layer="1840" from-port="1" to-layer="1845" to-port="0" />
+		<edge from-layer="1841" from-port="0" to-layer="1845" to-port="1" />
+		<edge from-layer="1842" from-port="0" to-layer="1845" to-port="2" />
+		<edge from-layer="1843" from-port="0" to-layer="1845" to-port="3" />
+		<edge from-layer="1844" from-port="0" to-layer="1845" to-port="4" />
+		<edge from-layer="1845" from-port="5" to-layer="1848" to-port="0" />
+		<edge from-layer="1846" from-port="0" to-layer="1847" to-port="1" />
+		<edge from-layer="1847" from-port="2" to-layer="1848" to-port="1" />
+		<edge from-layer="1848" from-port="2" to-layer="1853" to-port="0" />
+		<edge from-layer="1849" from-port="0" to-layer="1853" to-port="1" />
+		<edge from-layer="1850" from-port="0" to-layer="1853" to-port="2" />
+		<edge from-layer="1851" from-port="0" to-layer="1853" to-port="3" />
+		<edge from-layer="1852" from-port="0" to-layer="1853" to-port="4" />
+		<edge from-layer="1853" from-port="5" to-layer="1874" to-port="0" />
+		<edge from-layer="1853" from-port="5" to-layer="1858" to-port="0" />
+		<edge from-layer="1854" from-port="0" to-layer="1855" to-port="0" />
+		<edge from-layer="1855" from-port="1" to-layer="1857" to-port="0" />
+		<edge from-layer="1856" from-port="0" to-layer="1857" to-port="1" />
+		<edge from-layer="1857" from-port="2" to-layer="1858" to-port="1" />
+		<edge from-layer="1858" from-port="2" to-layer="1860" to-port="0" />
+		<edge from-layer="1859" from-port="0" to-layer="1860" to-port="1" />
+		<edge from-layer="1860" from-port="2" to-layer="1865" to-port="0" />
+		<edge from-layer="1861" from-port="0" to-layer="1865" to-port="1" />
+		<edge from-layer="1862" from-port="0" to-layer="1865" to-port="2" />
+		<edge from-layer="1863" from-port="0" to-layer="1865" to-port="3" />
+		<edge from-layer="1864" from-port="0" to-layer="1865" to-port="4" />
+		<edge from-layer="1865" from-port="5" to-layer="1867" to-port="0" />
+		<edge from-layer="1866" from-port="0" to-layer="1867" to-port="1" />
+		<edge from-layer="1867" from-port="2" to-layer="1869" to-port="0" />
 		<edge from-layer="1868" from-port="0" to-layer="1869" to-port="1" />
-		<edge from-layer="1869" from-port="2" to-layer="1871" to-port="0" />
-		<edge from-layer="1870" from-port="0" to-layer="1871" to-port="1" />
-		<edge from-layer="1871" from-port="2" to-layer="1883" to-port="1" />
-		<edge from-layer="1872" from-port="0" to-layer="1873" to-port="0" />
-		<edge from-layer="1873" from-port="1" to-layer="1875" to-port="0" />
-		<edge from-layer="1874" from-port="0" to-layer="1875" to-port="1" />
-		<edge from-layer="1875" from-port="2" to-layer="1876" to-port="1" />
+		<edge from-layer="1869" from-port="2" to-layer="1881" to-port="1" />
+		<edge from-layer="1870" from-port="0" to-layer="1871" to-port="0" />
+		<edge from-layer="1871" from-port="1" to-layer="1873" to-port="0" />
+		<edge from-layer="1872" from-port="0" to-layer="1873" to-port="1" />
+		<edge from-layer="1873" from-port="2" to-layer="1874" to-port="1" />
+		<edge from-layer="1874" from-port="2" to-layer="1876" to-port="0" />
+		<edge from-layer="1875" from-port="0" to-layer="1876" to-port="1" />
 		<edge from-layer="1876" from-port="2" to-layer="1878" to-port="0" />
 		<edge from-layer="1877" from-port="0" to-layer="1878" to-port="1" />
 		<edge from-layer="1878" from-port="2" to-layer="1880" to-port="0" />
 		<edge from-layer="1879" from-port="0" to-layer="1880" to-port="1" />
-		<edge from-layer="1880" from-port="2" to-layer="1882" to-port="0" />
-		<edge from-layer="1881" from-port="0" to-layer="1882" to-port="1" />
-		<edge from-layer="1882" from-port="2" to-layer="1883" to-port="2" />
-		<edge from-layer="1883" from-port="3" to-layer="1888" to-port="0" />
-		<edge from-layer="1884" from-port="0" to-layer="1888" to-port="1" />
-		<edge from-layer="1885" from-port="0" to-layer="1888" to-port="2" />
-		<edge from-layer="1886" from-port="0" to-layer="1888" to-port="3" />
-		<edge from-layer="1887" from-port="0" to-layer="1888" to-port="4" />
-		<edge from-layer="1888" from-port="5" to-layer="1890" to-port="0" />
+		<edge from-layer="1880" from-port="2" to-layer="1881" to-port="2" />
+		<edge from-layer="1881" from-port="3" to-layer="1886" to-port="0" />
+		<edge from-layer="1882" from-port="0" to-layer="1886" to-port="1" />
+		<edge from-layer="1883" from-port="0" to-layer="1886" to-port="2" />
+		<edge from-layer="1884" from-port="0" to-layer="1886" to-port="3" />
+		<edge from-layer="1885" from-port="0" to-layer="1886" to-port="4" />
+		<edge from-layer="1886" from-port="5" to-layer="1888" to-port="0" />
+		<edge from-layer="1887" from-port="0" to-layer="1888" to-port="1" />
+		<edge from-layer="1888" from-port="2" to-layer="1890" to-port="0" />
 		<edge from-layer="1889" from-port="0" to-layer="1890" to-port="1" />
-		<edge from-layer="1890" from-port="2" to-layer="1892" to-port="0" />
-		<edge from-layer="1891" from-port="0" to-layer="1892" to-port="1" />
-		<edge from-layer="1892" from-port="2" to-layer="1897" to-port="0" />
-		<edge from-layer="1893" from-port="0" to-layer="1894" to-port="0" />
-		<edge from-layer="1894" from-port="1" to-layer="1896" to-port="0" />
-		<edge from-layer="1895" from-port="0" to-layer="1896" to-port="1" />
-		<edge from-layer="1896" from-port="2" to-layer="1897" to-port="1" />
-		<edge from-layer="1897" from-port="2" to-layer="1899" to-port="0" />
-		<edge from-layer="1898" from-port="0" to-layer="1899" to-port="1" />
-		<edge from-layer="1899" from-port="2" to-layer="1904" to-port="0" />
-		<edge from-layer="1900" from-port="0" to-layer="1904" to-port="1" />
-		<edge from-layer="1901" from-port="0" to-layer="1904" to-port="2" />
-		<edge from-layer="1902" from-port="0" to-layer="1904" to-port="3" />
-		<edge from-layer="1903" from-port="0" to-layer="1904" to-port="4" />
-		<edge from-layer="1904" from-port="5" to-layer="1905" to-port="1" />
-		<edge from-layer="1905" from-port="2" to-layer="1910" to-port="0" />
-		<edge from-layer="1906" from-port="0" to-layer="1910" to-port="1" />
-		<edge from-layer="1907" from-port="0" to-layer="1910" to-port="2" />
-		<edge from-layer="1908" from-port="0" to-layer="1910" to-port="3" />
-		<edge from-layer="1909" from-port="0" to-layer="1910" to-port="4" />
-		<edge from-layer="1910" from-port="5" to-layer="1912" to-port="0" />
+		<edge from-layer="1890" from-port="2" to-layer="1895" to-port="0" />
+		<edge from-layer="1891" from-port="0" to-layer="1892" to-port="0" />
+		<edge from-layer="1892" from-port="1" to-layer="1894" to-port="0" />
+		<edge from-layer="1893" from-port="0" to-layer="1894" to-port="1" />
+		<edge from-layer="1894" from-port="2" to-layer="1895" to-port="1" />
+		<edge from-layer="1895" from-port="2" to-layer="1897" to-port="0" />
+		<edge from-layer="1896" from-port="0" to-layer="1897" to-port="1" />
+		<edge from-layer="1897" from-port="2" to-layer="1902" to-port="0" />
+		<edge from-layer="1898" from-port="0" to-layer="1902" to-port="1" />
+		<edge from-layer="1899" from-port="0" to-layer="1902" to-port="2" />
+		<edge from-layer="1900" from-port="0" to-layer="1902" to-port="3" />
+		<edge from-layer="1901" from-port="0" to-layer="1902" to-port="4" />
+		<edge from-layer="1902" from-port="5" to-layer="1903" to-port="1" />
+		<edge from-layer="1903" from-port="2" to-layer="1908" to-port="0" />
+		<edge from-layer="1904" from-port="0" to-layer="1908" to-port="1" />
+		<edge from-layer="1905" from-port="0" to-layer="1908" to-port="2" />
+		<edge from-layer="1906" from-port="0" to-layer="1908" to-port="3" />
+		<edge from-layer="1907" from-port="0" to-layer="1908" to-port="4" />
+		<edge from-layer="1908" from-port="5" to-layer="1910" to-port="0" />
+		<edge from-layer="1909" from-port="0" to-layer="1910" to-port="1" />
+		<edge from-layer="1910" from-port="2" to-layer="1912" to-port="0" />
 		<edge from-layer="1911" from-port="0" to-layer="1912" to-port="1" />
 		<edge from-layer="1912" from-port="2" to-layer="1914" to-port="0" />
 		<edge from-layer="1913" from-port="0" to-layer="1914" to-port="1" />
 		<edge from-layer="1914" from-port="2" to-layer="1916" to-port="0" />
 		<edge from-layer="1915" from-port="0" to-layer="1916" to-port="1" />
-		<edge from-layer="1916" from-port="2" to-layer="1918" to-port="0" />
-		<edge from-layer="1917" from-port="0" to-layer="1918" to-port="1" />
-		<edge from-layer="1918" from-port="2" to-layer="1921" to-port="0" />
-		<edge from-layer="1919" from-port="1" to-layer="1920" to-port="0" />
-		<edge from-layer="1920" from-port="1" to-layer="2126" to-port="1" />
-		<edge from-layer="1920" from-port="1" to-layer="1921" to-port="1" />
-		<edge from-layer="1921" from-port="2" to-layer="1922" to-port="1" />
-		<edge from-layer="1922" from-port="3" to-layer="1927" to-port="0" />
-		<edge from-layer="1923" from-port="0" to-layer="1927" to-port="1" />
-		<edge from-layer="1924" from-port="0" to-layer="1927" to-port="2" />
-		<edge from-layer="1925" from-port="0" to-layer="1927" to-port="3" />
-		<edge from-layer="1926" from-port="0" to-layer="1927" to-port="4" />
-		<edge from-layer="1927" from-port="5" to-layer="1957" to-port="0" />
-		<edge from-layer="1927" from-port="5" to-layer="1932" to-port="0" />
-		<edge from-layer="1928" from-port="0" to-layer="1929" to-port="0" />
-		<edge from-layer="1929" from-port="1" to-layer="1931" to-port="0" />
-		<edge from-layer="1930" from-port="0" to-layer="1931" to-port="1" />
-		<edge from-layer="1931" from-port="2" to-layer="1932" to-port="1" />
+		<edge from-layer="1916" from-port="2" to-layer="1919" to-port="0" />
+		<edge from-layer="1917" from-port="1" to-layer="1918" to-port="0" />
+		<edge from-layer="1918" from-port="1" to-layer="1919" to-port="1" />
+		<edge from-layer="1918" from-port="1" to-layer="2123" to-port="1" />
+		<edge from-layer="1919" from-port="2" to-layer="1920" to-port="1" />
+		<edge from-layer="1920" from-port="3" to-layer="1925" to-port="0" />
+		<edge from-layer="1921" from-port="0" to-layer="1925" to-port="1" />
+		<edge from-layer="1922" from-port="0" to-layer="1925" to-port="2" />
+		<edge from-layer="1923" from-port="0" to-layer="1925" to-port="3" />
+		<edge from-layer="1924" from-port="0" to-layer="1925" to-port="4" />
+		<edge from-layer="1925" from-port="5" to-layer="1955" to-port="0" />
+		<edge from-layer="1925" from-port="5" to-layer="1930" to-port="0" />
+		<edge from-layer="1926" from-port="0" to-layer="1927" to-port="0" />
+		<edge from-layer="1927" from-port="1" to-layer="1929" to-port="0" />
+		<edge from-layer="1928" from-port="0" to-layer="1929" to-port="1" />
+		<edge from-layer="1929" from-port="2" to-layer="1930" to-port="1" />
+		<edge from-layer="1930" from-port="2" to-layer="1932" to-port="0" />
+		<edge from-layer="1931" from-port="0" to-layer="1932" to-port="1" />
 		<edge from-layer="1932" from-port="2" to-layer="1934" to-port="0" />
 		<edge from-layer="1933" from-port="0" to-layer="1934" to-port="1" />
 		<edge from-layer="1934" from-port="2" to-layer="1936" to-port="0" />
 		<edge from-layer="1935" from-port="0" to-layer="1936" to-port="1" />
-		<edge from-layer="1936" from-port="2" to-layer="1938" to-port="0" />
-		<edge from-layer="1937" from-port="0" to-layer="1938" to-port="1" />
-		<edge from-layer="1938" from-port="2" to-layer="1939" to-port="0" />
-		<edge from-layer="1939" from-port="1" to-layer="1944" to-port="0" />
-		<edge from-layer="1940" from-port="0" to-layer="1944" to-port="1" />
-		<edge from-layer="1941" from-port="0" to-layer="1944" to-port="2" />
-		<edge from-layer="1942" from-port="0" to-layer="1944" to-port="3" />
-		<edge from-layer="1943" from-port="0" to-layer="1944" to-port="4" />
-		<edge from-layer="1944" from-port="5" to-layer="1949" to-port="0" />
-		<edge from-layer="1945" from-port="0" to-layer="1946" to-port="0" />
-		<edge from-layer="1946" from-port="1" to-layer="1948" to-port="0" />
-		<edge from-layer="1947" from-port="0" to-layer="1948" to-port="1" />
-		<edge from-layer="1948" from-port="2" to-layer="1949" to-port="1" />
-		<edge from-layer="1949" from-port="2" to-layer="1951" to-port="0" />
-		<edge from-layer="1950" from-port="0" to-layer="1951" to-port="1" />
-		<edge from-layer="1951" from-port="2" to-layer="1956" to-port="0" />
-		<edge from-layer="1952" from-port="0" to-layer="1956" to-port="1" />
-		<edge from-layer="1953" from-port="0" to-layer="1956" to-port="2" />
-		<edge from-layer="1954" from-port="0" to-layer="1956" to-port="3" />
-		<edge from-layer="1955" from-port="0" to-layer="1956" to-port="4" />
-		<edge from-layer="1956" from-port="5" to-layer="1957" to-port="1" />
-		<edge from-layer="1957" from-port="2" to-layer="1962" to-port="0" />
-		<edge from-layer="1958" from-port="0" to-layer="1962" to-port="1" />
-		<edge from-layer="1959" from-port="0" to-layer="1962" to-port="2" />
-		<edge from-layer="1960" from-port="0" to-layer="1962" to-port="3" />
-		<edge from-layer="1961" from-port="0" to-layer="1962" to-port="4" />
-		<edge from-layer="1962" from-port="5" to-layer="1964" to-port="0" />
-		<edge from-layer="1962" from-port="5" to-layer="1970" to-port="0" />
-		<edge from-layer="1963" from-port="0" to-layer="1964" to-port="1" />
-		<edge from-layer="1964" from-port="2" to-layer="1969" to-port="0" />
-		<edge from-layer="1965" from-port="0" to-layer="1969" to-port="1" />
-		<edge from-layer="1966" from-port="0" to-layer="1969" to-port="2" />
-		<edge from-layer="1967" from-port="0" to-layer="1969" to-port="3" />
-		<edge from-layer="1968" from-port="0" to-layer="1969" to-port="4" />
-		<edge from-layer="1969" from-port="5" to-layer="1970" to-port="1" />
-		<edge from-layer="1970" from-port="2" to-layer="1975" to-port="0" />
-		<edge from-layer="1971" from-port="0" to-layer="1975" to-port="1" />
-		<edge from-layer="1972" from-port="0" to-layer="1975" to-port="2" />
-		<edge from-layer="1973" from-port="0" to-layer="1975" to-port="3" />
-		<edge from-layer="1974" from-port="0" to-layer="1975" to-port="4" />
-		<edge from-layer="1975" from-port="5" to-layer="1977" to-port="1" />
-		<edge from-layer="1975" from-port="5" to-layer="1977" to-port="0" />
-		<edge from-layer="1975" from-port="5" to-layer="1999" to-port="0" />
-		<edge from-layer="1976" from-port="0" to-layer="1993" to-port="0" />
-		<edge from-layer="1977" from-port="2" to-layer="1982" to-port="0" />
-		<edge from-layer="1978" from-port="0" to-layer="1982" to-port="1" />
-		<edge from-layer="1979" from-port="0" to-layer="1982" to-port="2" />
-		<edge from-layer="1980" from-port="0" to-layer="1982" to-port="3" />
-		<edge from-layer="1981" from-port="0" to-layer="1982" to-port="4" />
-		<edge from-layer="1982" from-port="5" to-layer="1984" to-port="0" />
+		<edge from-layer="1936" from-port="2" to-layer="1937" to-port="0" />
+		<edge from-layer="1937" from-port="1" to-layer="1942" to-port="0" />
+		<edge from-layer="1938" from-port="0" to-layer="1942" to-port="1" />
+		<edge from-layer="1939" from-port="0" to-layer="1942" to-port="2" />
+		<edge from-layer="1940" from-port="0" to-layer="1942" to-port="3" />
+		<edge from-layer="1941" from-port="0" to-layer="1942" to-port="4" />
+		<edge from-layer="1942" from-port="5" to-layer="1947" to-port="0" />
+		<edge from-layer="1943" from-port="0" to-layer="1944" to-port="0" />
+		<edge from-layer="1944" from-port="1" to-layer="1946" to-port="0" />
+		<edge from-layer="1945" from-port="0" to-layer="1946" to-port="1" />
+		<edge from-layer="1946" from-port="2" to-layer="1947" to-port="1" />
+		<edge from-layer="1947" from-port="2" to-layer="1949" to-port="0" />
+		<edge from-layer="1948" from-port="0" to-layer="1949" to-port="1" />
+		<edge from-layer="1949" from-port="2" to-layer="1954" to-port="0" />
+		<edge from-layer="1950" from-port="0" to-layer="1954" to-port="1" />
+		<edge from-layer="1951" from-port="0" to-layer="1954" to-port="2" />
+		<edge from-layer="1952" from-port="0" to-layer="1954" to-port="3" />
+		<edge from-layer="1953" from-port="0" to-layer="1954" to-port="4" />
+		<edge from-layer="1954" from-port="5" to-layer="1955" to-port="1" />
+		<edge from-layer="1955" from-port="2" to-layer="1960" to-port="0" />
+		<edge from-layer="1956" from-port="0" to-layer="1960" to-port="1" />
+		<edge from-layer="1957" from-port="0" to-layer="1960" to-port="2" />
+		<edge from-layer="1958" from-port="0" to-layer="1960" to-port="3" />
+		<edge from-layer="1959" from-port="0" to-layer="1960" to-port="4" />
+		<edge from-layer="1960" from-port="5" to-layer="1962" to-port="0" />
+		<edge from-layer="1960" from-port="5" to-layer="1968" to-port="0" />
+		<edge from-layer="1961" from-port="0" to-layer="1962" to-port="1" />
+		<edge from-layer="1962" from-port="2" to-layer="1967" to-port="0" />
+		<edge from-layer="1963" from-port="0" to-layer="1967" to-port="1" />
+		<edge from-layer="1964" from-port="0" to-layer="1967" to-port="2" />
+		<edge from-layer="1965" from-port="0" to-layer="1967" to-port="3" />
+		<edge from-layer="1966" from-port="0" to-layer="1967" to-port="4" />
+		<edge from-layer="1967" from-port="5" to-layer="1968" to-port="1" />
+		<edge from-layer="1968" from-port="2" to-layer="1973" to-port="0" />
+		<edge from-layer="1969" from-port="0" to-layer="1973" to-port="1" />
+		<edge from-layer="1970" from-port="0" to-layer="1973" to-port="2" />
+		<edge from-layer="1971" from-port="0" to-layer="1973" to-port="3" />
+		<edge from-layer="1972" from-port="0" to-layer="1973" to-port="4" />
+		<edge from-layer="1973" from-port="5" to-layer="1997" to-port="0" />
+		<edge from-layer="1973" from-port="5" to-layer="1975" to-port="0" />
+		<edge from-layer="1973" from-port="5" to-layer="1975" to-port="1" />
+		<edge from-layer="1974" from-port="0" to-layer="1991" to-port="0" />
+		<edge from-layer="1975" from-port="2" to-layer="1980" to-port="0" />
+		<edge from-layer="1976" from-port="0" to-layer="1980" to-port="1" />
+		<edge from-layer="1977" from-port="0" to-layer="1980" to-port="2" />
+		<edge from-layer="1978" from-port="0" to-layer="1980" to-port="3" />
+		<edge from-layer="1979" from-port="0" to-layer="1980" to-port="4" />
+		<edge from-layer="1980" from-port="5" to-layer="1982" to-port="0" />
+		<edge from-layer="1981" from-port="0" to-layer="1982" to-port="1" />
+		<edge from-layer="1982" from-port="2" to-layer="1984" to-port="0" />
 		<edge from-layer="1983" from-port="0" to-layer="1984" to-port="1" />
-		<edge from-layer="1984" from-port="2" to-layer="1986" to-port="0" />
-		<edge from-layer="1985" from-port="0" to-layer="1986" to-port="1" />
-		<edge from-layer="1986" from-port="2" to-layer="1991" to-port="0" />
-		<edge from-layer="1987" from-port="0" to-layer="1991" to-port="1" />
-		<edge from-layer="1988" from-port="0" to-layer="1991" to-port="2" />
-		<edge from-layer="1989" from-port="0" to-layer="1991" to-port="3" />
-		<edge from-layer="1990" from-port="0" to-layer="1991" to-port="4" />
-		<edge from-layer="1991" from-port="5" to-layer="1992" to-port="0" />
-		<edge from-layer="1992" from-port="1" to-layer="1993" to-port="1" />
-		<edge from-layer="1993" from-port="2" to-layer="1998" to-port="0" />
-		<edge from-layer="1994" from-port="0" to-layer="1998" to-port="1" />
-		<edge from-layer="1995" from-port="0" to-layer="1998" to-port="2" />
-		<edge from-layer="1996" from-port="0" to-layer="1998" to-port="3" />
-		<edge from-layer="1997" from-port="0" to-layer="1998" to-port="4" />
-		<edge from-layer="1998" from-port="5" to-layer="1999" to-port="1" />
+		<edge from-layer="1984" from-port="2" to-layer="1989" to-port="0" />
+		<edge from-layer="1985" from-port="0" to-layer="1989" to-port="1" />
+		<edge from-layer="1986" from-port="0" to-layer="1989" to-port="2" />
+		<edge from-layer="1987" from-port="0" to-layer="1989" to-port="3" />
+		<edge from-layer="1988" from-port="0" to-layer="1989" to-port="4" />
+		<edge from-layer="1989" from-port="5" to-layer="1990" to-port="0" />
+		<edge from-layer="1990" from-port="1" to-layer="1991" to-port="1" />
+		<edge from-layer="1991" from-port="2" to-layer="1996" to-port="0" />
+		<edge from-layer="1992" from-port="0" to-layer="1996" to-port="1" />
+		<edge from-layer="1993" from-port="0" to-layer="1996" to-port="2" />
+		<edge from-layer="1994" from-port="0" to-layer="1996" to-port="3" />
+		<edge from-layer="1995" from-port="0" to-layer="1996" to-port="4" />
+		<edge from-layer="1996" from-port="5" to-layer="1997" to-port="1" />
+		<edge from-layer="1997" from-port="2" to-layer="1999" to-port="0" />
+		<edge from-layer="1998" from-port="0" to-layer="1999" to-port="1" />
 		<edge from-layer="1999" from-port="2" to-layer="2001" to-port="0" />
 		<edge from-layer="2000" from-port="0" to-layer="2001" to-port="1" />
-		<edge from-layer="2001" from-port="2" to-layer="2003" to-port="0" />
-		<edge from-layer="2002" from-port="0" to-layer="2003" to-port="1" />
-		<edge from-layer="2003" from-port="2" to-layer="2210" to-port="1" />
-		<edge from-layer="2004" from-port="0" to-layer="2005" to-port="1" />
-		<edge from-layer="2005" from-port="2" to-layer="2127" to-port="0" />
-		<edge from-layer="2005" from-port="2" to-layer="2209" to-port="0" />
-		<edge from-layer="2006" from-port="0" to-layer="2007" to-port="0" />
-		<edge from-layer="2007" from-port="1" to-layer="2009" to-port="0" />
+		<edge from-layer="2001" from-port="2" to-layer="2206" to-port="1" />
+		<edge from-layer="2002" from-port="1" to-layer="2124" to-port="0" />
+		<edge from-layer="2003" from-port="0" to-layer="2004" to-port="0" />
+		<edge from-layer="2004" from-port="1" to-layer="2006" to-port="0" />
+		<edge from-layer="2005" from-port="0" to-layer="2006" to-port="1" />
+		<edge from-layer="2006" from-port="2" to-layer="2007" to-port="1" />
+		<edge from-layer="2007" from-port="2" to-layer="2009" to-port="0" />
 		<edge from-layer="2008" from-port="0" to-layer="2009" to-port="1" />
-		<edge from-layer="2009" from-port="2" to-layer="2010" to-port="1" />
-		<edge from-layer="2010" from-port="2" to-layer="2012" to-port="0" />
-		<edge from-layer="2011" from-port="0" to-layer="2012" to-port="1" />
-		<edge from-layer="2012" from-port="2" to-layer="2017" to-port="0" />
-		<edge from-layer="2013" from-port="0" to-layer="2017" to-port="1" />
-		<edge from-layer="2014" from-port="0" to-layer="2017" to-port="2" />
-		<edge from-layer="2015" from-port="0" to-layer="2017" to-port="3" />
-		<edge from-layer="2016" from-port="0" to-layer="2017" to-port="4" />
-		<edge from-layer="2017" from-port="5" to-layer="2019" to-port="0" />
-		<edge from-layer="2018" from-port="0" to-layer="2019" to-port="1" />
-		<edge from-layer="2019" from-port="2" to-layer="2021" to-port="0" />
-		<edge from-layer="2020" from-port="0" to-layer="2021" to-port="1" />
-		<edge from-layer="2021" from-port="2" to-layer="2090" to-port="0" />
-		<edge from-layer="2022" from-port="0" to-layer="2023" to-port="0" />
-		<edge from-layer="2023" from-port="2" to-layer="2028" to-port="0" />
-		<edge from-layer="2024" from-port="0" to-layer="2028" to-port="1" />
-		<edge from-layer="2025" from-port="0" to-layer="2028" to-port="2" />
-		<edge from-layer="2026" from-port="0" to-layer="2028" to-port="3" />
-		<edge from-layer="2027" from-port="0" to-layer="2028" to-port="4" />
-		<edge from-layer="2028" from-port="5" to-layer="2034" to-port="0" />
-		<edge from-layer="2029" from-port="0" to-layer="2033" to-port="1" />
-		<edge from-layer="2030" from-port="0" to-layer="2033" to-port="2" />
-		<edge from-layer="2031" from-port="0" to-layer="2033" to-port="3" />
-		<edge from-layer="2032" from-port="0" to-layer="2033" to-port="4" />
-		<edge from-layer="2033" from-port="5" to-layer="2034" to-port="1" />
-		<edge from-layer="2034" from-port="2" to-layer="2039" to-port="0" />
-		<edge from-layer="2035" from-port="0" to-layer="2039" to-port="1" />
-		<edge from-layer="2036" from-port="0" to-layer="2039" to-port="2" />
-		<edge from-layer="2037" from-port="0" to-layer="2039" to-port="3" />
-		<edge from-layer="2038" from-port="0" to-layer="2039" to-port="4" />
-		<edge from-layer="2039" from-port="5" to-layer="2056" to-port="0" />
-		<edge from-layer="2039" from-port="5" to-layer="2044" to-port="0" />
-		<edge from-layer="2040" from-port="0" to-layer="2041" to-port="0" />
-		<edge from-layer="2041" from-port="1" to-layer="2043" to-port="0" />
+		<edge from-layer="2009" from-port="2" to-layer="2014" to-port="0" />
+		<edge from-layer="2010" from-port="0" to-layer="2014" to-port="1" />
+		<edge from-layer="2011" from-port="0" to-layer="2014" to-port="2" />
+		<edge from-layer="2012" from-port="0" to-layer="2014" to-port="3" />
+		<edge from-layer="2013" from-port="0" to-layer="2014" to-port="4" />
+		<edge from-layer="2014" from-port="5" to-layer="2016" to-port="0" />
+		<edge from-layer="2015" from-port="0" to-layer="2016" to-port="1" />
+		<edge from-layer="2016" from-port="2" to-layer="2018" to-port="0" />
+		<edge from-layer="2017" from-port="0" to-layer="2018" to-port="1" />
+		<edge from-layer="2018" from-port="2" to-layer="2087" to-port="0" />
+		<edge from-layer="2019" from-port="0" to-layer="2020" to-port="0" />
+		<edge from-layer="2020" from-port="2" to-layer="2025" to-port="0" />
+		<edge from-layer="2021" from-port="0" to-layer="2025" to-port="1" />
+		<edge from-layer="2022" from-port="0" to-layer="2025" to-port="2" />
+		<edge from-layer="2023" from-port="0" to-layer="2025" to-port="3" />
+		<edge from-layer="2024" from-port="0" to-layer="2025" to-port="4" />
+		<edge from-layer="2025" from-port="5" to-layer="2031" to-port="0" />
+		<edge from-layer="2026" from-port="0" to-layer="2030" to-port="1" />
+		<edge from-layer="2027" from-port="0" to-layer="2030" to-port="2" />
+		<edge from-layer="2028" from-port="0" to-layer="2030" to-port="3" />
+		<edge from-layer="2029" from-port="0" to-layer="2030" to-port="4" />
+		<edge from-layer="2030" from-port="5" to-layer="2031" to-port="1" />
+		<edge from-layer="2031" from-port="2" to-layer="2036" to-port="0" />
+		<edge from-layer="2032" from-port="0" to-layer="2036" to-port="1" />
+		<edge from-layer="2033" from-port="0" to-layer="2036" to-port="2" />
+		<edge from-layer="2034" from-port="0" to-layer="2036" to-port="3" />
+		<edge from-layer="2035" from-port="0" to-layer="2036" to-port="4" />
+		<edge from-layer="2036" from-port="5" to-layer="2053" to-port="0" />
+		<edge from-layer="2036" from-port="5" to-layer="2041" to-port="0" />
+		<edge from-layer="2037" from-port="0" to-layer="2038" to-port="0" />
+		<edge from-layer="2038" from-port="1" to-layer="2040" to-port="0" />
+		<edge from-layer="2039" from-port="0" to-layer="2040" to-port="1" />
+		<edge from-layer="2040" from-port="2" to-layer="2041" to-port="1" />
+		<edge from-layer="2041" from-port="2" to-layer="2043" to-port="0" />
 		<edge from-layer="2042" from-port="0" to-layer="2043" to-port="1" />
-		<edge from-layer="2043" from-port="2" to-layer="2044" to-port="1" />
-		<edge from-layer="2044" from-port="2" to-layer="2046" to-port="0" />
-		<edge from-layer="2045" from-port="0" to-layer="2046" to-port="1" />
-		<edge from-layer="2046" from-port="2" to-layer="2048" to-port="0" />
-		<edge from-layer="2047" from-port="0" to-layer="2048" to-port="1" />
-		<edge from-layer="2048" from-port="2" to-layer="2049" to-port="0" />
-		<edge from-layer="2049" from-port="1" to-layer="2054" to-port="0" />
-		<edge from-layer="2050" from-port="0" to-layer="2054" to-port="1" />
-		<edge from-layer="2051" from-port="0" to-layer="2054" to-port="2" />
-		<edge from-layer="2052" from-port="0" to-layer="2054" to-port="3" />
-		<edge from-layer="2053" from-port="0" to-layer="2054" to-port="4" />
-		<edge from-layer="2054" from-port="5" to-layer="2057" to-port="0" />
-		<edge from-layer="2055" from-port="0" to-layer="2056" to-port="1" />
-		<edge from-layer="2056" from-port="2" to-layer="2057" to-port="1" />
-		<edge from-layer="2057" from-port="2" to-layer="2062" to-port="0" />
-		<edge from-layer="2058" from-port="0" to-layer="2062" to-port="1" />
-		<edge from-layer="2059" from-port="0" to-layer="2062" to-port="2" />
-		<edge from-layer="2060" from-port="0" to-layer="2062" to-port="3" />
-		<edge from-layer="2061" from-port="0" to-layer="2062" to-port="4" />
-		<edge from-layer="2062" from-port="5" to-layer="2067" to-port="0" />
-		<edge from-layer="2062" from-port="5" to-layer="2083" to-port="0" />
-		<edge from-layer="2063" from-port="0" to-layer="2064" to-port="0" />
-		<edge from-layer="2064" from-port="1" to-layer="2066" to-port="0" />
+		<edge from-layer="2043" from-port="2" to-layer="2045" to-port="0" />
+		<edge from-layer="2044" from-port="0" to-layer="2045" to-port="1" />
+		<edge from-layer="2045" from-port="2" to-layer="2046" to-port="0" />
+		<edge from-layer="2046" from-port="1" to-layer="2051" to-port="0" />
+		<edge from-layer="2047" from-port="0" to-layer="2051" to-port="1" />
+		<edge from-layer="2048" from-port="0" to-layer="2051" to-port="2" />
+		<edge from-layer="2049" from-port="0" to-layer="2051" to-port="3" />
+		<edge from-layer="2050" from-port="0" to-layer="2051" to-port="4" />
+		<edge from-layer="2051" from-port="5" to-layer="2054" to-port="0" />
+		<edge from-layer="2052" from-port="0" to-layer="2053" to-port="1" />
+		<edge from-layer="2053" from-port="2" to-layer="2054" to-port="1" />
+		<edge from-layer="2054" from-port="2" to-layer="2059" to-port="0" />
+		<edge from-layer="2055" from-port="0" to-layer="2059" to-port="1" />
+		<edge from-layer="2056" from-port="0" to-layer="2059" to-port="2" />
+		<edge from-layer="2057" from-port="0" to-layer="2059" to-port="3" />
+		<edge from-layer="2058" from-port="0" to-layer="2059" to-port="4" />
+		<edge from-layer="2059" from-port="5" to-layer="2080" to-port="0" />
+		<edge from-layer="2059" from-port="5" to-layer="2064" to-port="0" />
+		<edge from-layer="2060" from-port="0" to-layer="2061" to-port="0" />
+		<edge from-layer="2061" from-port="1" to-layer="2063" to-port="0" />
+		<edge from-layer="2062" from-port="0" to-layer="2063" to-port="1" />
+		<edge from-layer="2063" from-port="2" to-layer="2064" to-port="1" />
+		<edge from-layer="2064" from-port="2" to-layer="2066" to-port="0" />
 		<edge from-layer="2065" from-port="0" to-layer="2066" to-port="1" />
-		<edge from-layer="2066" from-port="2" to-layer="2067" to-port="1" />
-		<edge from-layer="2067" from-port="2" to-layer="2069" to-port="0" />
-		<edge from-layer="2068" from-port="0" to-layer="2069" to-port="1" />
-		<edge from-layer="2069" from-port="2" to-layer="2074" to-port="0" />
-		<edge from-layer="2070" from-port="0" to-layer="2074" to-port="1" />
-		<edge from-layer="2071" from-port="0" to-layer="2074" to-port="2" />
-		<edge from-layer="2072" from-port="0" to-layer="2074" to-port="3" />
-		<edge from-layer="2073" from-port="0" to-layer="2074" to-port="4" />
-		<edge from-layer="2074" from-port="5" to-layer="2076" to-port="0" />
-		<edge from-layer="2075" from-port="0" to-layer="2076" to-port="1" />
-		<edge from-layer="2076" from-port="2" to-layer="2078" to-port="0" />
-		<edge from-layer="2077" from-port="0" to-layer="2078" to-port="1" />
-		<edge from-layer="2078" from-port="2" to-layer="2090" to-port="1" />
-		<edge from-layer="2079" from-port="0" to-layer="2080" to-port="0" />
-		<edge from-layer="2080" from-port="1" to-layer="2082" to-port="0" />
+		<edge from-layer="2066" from-port="2" to-layer="2071" to-port="0" />
+		<edge from-layer="2067" from-port="0" to-layer="2071" to-port="1" />
+		<edge from-layer="2068" from-port="0" to-layer="2071" to-port="2" />
+		<edge from-layer="2069" from-port="0" to-layer="2071" to-port="3" />
+		<edge from-layer="2070" from-port="0" to-layer="2071" to-port="4" />
+		<edge from-layer="2071" from-port="5" to-layer="2073" to-port="0" />
+		<edge from-layer="2072" from-port="0" to-layer="2073" to-port="1" />
+		<edge from-layer="2073" from-port="2" to-layer="2075" to-port="0" />
+		<edge from-layer="2074" from-port="0" to-layer="2075" to-port="1" />
+		<edge from-layer="2075" from-port="2" to-layer="2087" to-port="1" />
+		<edge from-layer="2076" from-port="0" to-layer="2077" to-port="0" />
+		<edge from-layer="2077" from-port="1" to-layer="2079" to-port="0" />
+		<edge from-layer="2078" from-port="0" to-layer="2079" to-port="1" />
+		<edge from-layer="2079" from-port="2" to-layer="2080" to-port="1" />
+		<edge from-layer="2080" from-port="2" to-layer="2082" to-port="0" />
 		<edge from-layer="2081" from-port="0" to-layer="2082" to-port="1" />
-		<edge from-layer="2082" from-port="2" to-layer="2083" to-port="1" />
-		<edge from-layer="2083" from-port="2" to-layer="2085" to-port="0" />
-		<edge from-layer="2084" from-port="0" to-layer="2085" to-port="1" />
-		<edge from-layer="2085" from-port="2" to-layer="2087" to-port="0" />
-		<edge from-layer="2086" from-port="0" to-layer="2087" to-port="1" />
-		<edge from-layer="2087" from-port="2" to-layer="2089" to-port="0" />
-		<edge from-layer="2088" from-port="0" to-layer="2089" to-port="1" />
-		<edge from-layer="2089" from-port="2" to-layer="2090" to-port="2" />
-		<edge from-layer="2090" from-port="3" to-layer="2095" to-port="0" />
-		<edge from-layer="2091" from-port="0" to-layer="2095" to-port="1" />
-		<edge from-layer="2092" from-port="0" to-layer="2095" to-port="2" />
-		<edge from-layer="2093" from-port="0" to-layer="2095" to-port="3" />
-		<edge from-layer="2094" from-port="0" to-layer="2095" to-port="4" />
-		<edge from-layer="2095" from-port="5" to-layer="2097" to-port="0" />
-		<edge from-layer="2096" from-port="0" to-layer="2097" to-port="1" />
-		<edge from-layer="2097" from-port="2" to-layer="2099" to-port="0" />
-		<edge from-layer="2098" from-port="0" to-layer="2099" to-port="1" />
-		<edge from-layer="2099" from-port="2" to-layer="2104" to-port="0" />
-		<edge from-layer="2100" from-port="0" to-layer="2101" to-port="0" />
-		<edge from-layer="2101" from-port="1" to-layer="2103" to-port="0" />
+		<edge from-layer="2082" from-port="2" to-layer="2084" to-port="0" />
+		<edge from-layer="2083" from-port="0" to-layer="2084" to-port="1" />
+		<edge from-layer="2084" from-port="2" to-layer="2086" to-port="0" />
+		<edge from-layer="2085" from-port="0" to-layer="2086" to-port="1" />
+		<edge from-layer="2086" from-port="2" to-layer="2087" to-port="2" />
+		<edge from-layer="2087" from-port="3" to-layer="2092" to-port="0" />
+		<edge from-layer="2088" from-port="0" to-layer="2092" to-port="1" />
+		<edge from-layer="2089" from-port="0" to-layer="2092" to-port="2" />
+		<edge from-layer="2090" from-port="0" to-layer="2092" to-port="3" />
+		<edge from-layer="2091" from-port="0" to-layer="2092" to-port="4" />
+		<edge from-layer="2092" from-port="5" to-layer="2094" to-port="0" />
+		<edge from-layer="2093" from-port="0" to-layer="2094" to-port="1" />
+		<edge from-layer="2094" from-port="2" to-layer="2096" to-port="0" />
+		<edge from-layer="2095" from-port="0" to-layer="2096" to-port="1" />
+		<edge from-layer="2096" from-port="2" to-layer="2101" to-port="0" />
+		<edge from-layer="2097" from-port="0" to-layer="2098" to-port="0" />
+		<edge from-layer="2098" from-port="1" to-layer="2100" to-port="0" />
+		<edge from-layer="2099" from-port="0" to-layer="2100" to-port="1" />
+		<edge from-layer="2100" from-port="2" to-layer="2101" to-port="1" />
+		<edge from-layer="2101" from-port="2" to-layer="2103" to-port="0" />
 		<edge from-layer="2102" from-port="0" to-layer="2103" to-port="1" />
-		<edge from-layer="2103" from-port="2" to-layer="2104" to-port="1" />
-		<edge from-layer="2104" from-port="2" to-layer="2106" to-port="0" />
-		<edge from-layer="2105" from-port="0" to-layer="2106" to-port="1" />
-		<edge from-layer="2106" from-port="2" to-layer="2111" to-port="0" />
-		<edge from-layer="2107" from-port="0" to-layer="2111" to-port="1" />
-		<edge from-layer="2108" from-port="0" to-layer="2111" to-port="2" />
-		<edge from-layer="2109" from-port="0" to-layer="2111" to-port="3" />
-		<edge from-layer="2110" from-port="0" to-layer="2111" to-port="4" />
-		<edge from-layer="2111" from-port="5" to-layer="2112" to-port="1" />
-		<edge from-layer="2112" from-port="2" to-layer="2117" to-port="0" />
-		<edge from-layer="2113" from-port="0" to-layer="2117" to-port="1" />
-		<edge from-layer="2114" from-port="0" to-layer="2117" to-port="2" />
-		<edge from-layer="2115" from-port="0" to-layer="2117" to-port="3" />
-		<edge from-layer="2116" from-port="0" to-layer="2117" to-port="4" />
-		<edge from-layer="2117" from-port="5" to-layer="2119" to-port="0" />
-		<edge from-layer="2118" from-port="0" to-layer="2119" to-port="1" />
-		<edge from-layer="2119" from-port="2" to-layer="2121" to-port="0" />
-		<edge from-layer="2120" from-port="0" to-layer="2121" to-port="1" />
-		<edge from-layer="2121" from-port="2" to-layer="2123" to-port="0" />
-		<edge from-layer="2122" from-port="0" to-layer="2123" to-port="1" />
-		<edge from-layer="2123" from-port="2" to-layer="2125" to-port="0" />
-		<edge from-layer="2124" from-port="0" to-layer="2125" to-port="1" />
-		<edge from-layer="2125" from-port="2" to-layer="2126" to-port="0" />
-		<edge from-layer="2126" from-port="2" to-layer="2127" to-port="1" />
-		<edge from-layer="2127" from-port="3" to-layer="2132" to-port="0" />
-		<edge from-layer="2128" from-port="0" to-layer="2132" to-port="1" />
-		<edge from-layer="2129" from-port="0" to-layer="2132" to-port="2" />
-		<edge from-layer="2130" from-port="0" to-layer="2132" to-port="3" />
-		<edge from-layer="2131" from-port="0" to-layer="2132" to-port="4" />
-		<edge from-layer="2132" from-port="5" to-layer="2137" to-port="0" />
-		<edge from-layer="2132" from-port="5" to-layer="2162" to-port="0" />
-		<edge from-layer="2133" from-port="0" to-layer="2134" to-port="0" />
-		<edge from-layer="2134" from-port="1" to-layer="2136" to-port="0" />
+		<edge from-layer="2103" from-port="2" to-layer="2108" to-port="0" />
+		<edge from-layer="2104" from-port="0" to-layer="2108" to-port="1" />
+		<edge from-layer="2105" from-port="0" to-layer="2108" to-port="2" />
+		<edge from-layer="2106" from-port="0" to-layer="2108" to-port="3" />
+		<edge from-layer="2107" from-port="0" to-layer="2108" to-port="4" />
+		<edge from-layer="2108" from-port="5" to-layer="2109" to-port="1" />
+		<edge from-layer="2109" from-port="2" to-layer="2114" to-port="0" />
+		<edge from-layer="2110" from-port="0" to-layer="2114" to-port="1" />
+		<edge from-layer="2111" from-port="0" to-layer="2114" to-port="2" />
+		<edge from-layer="2112" from-port="0" to-layer="2114" to-port="3" />
+		<edge from-layer="2113" from-port="0" to-layer="2114" to-port="4" />
+		<edge from-layer="2114" from-port="5" to-layer="2116" to-port="0" />
+		<edge from-layer="2115" from-port="0" to-layer="2116" to-port="1" />
+		<edge from-layer="2116" from-port="2" to-layer="2118" to-port="0" />
+		<edge from-layer="2117" from-port="0" to-layer="2118" to-port="1" />
+		<edge from-layer="2118" from-port="2" to-layer="2120" to-port="0" />
+		<edge from-layer="2119" from-port="0" to-layer="2120" to-port="1" />
+		<edge from-layer="2120" from-port="2" to-layer="2122" to-port="0" />
+		<edge from-layer="2121" from-port="0" to-layer="2122" to-port="1" />
+		<edge from-layer="2122" from-port="2" to-layer="2123" to-port="0" />
+		<edge from-layer="2123" from-port="2" to-layer="2124" to-port="1" />
+		<edge from-layer="2124" from-port="3" to-layer="2129" to-port="0" />
+		<edge from-layer="2125" from-port="0" to-layer="2129" to-port="1" />
+		<edge from-layer="2126" from-port="0" to-layer="2129" to-port="2" />
+		<edge from-layer="2127" from-port="0" to-layer="2129" to-port="3" />
+		<edge from-layer="2128" from-port="0" to-layer="2129" to-port="4" />
+		<edge from-layer="2129" from-port="5" to-layer="2159" to-port="0" />
+		<edge from-layer="2129" from-port="5" to-layer="2134" to-port="0" />
+		<edge from-layer="2130" from-port="0" to-layer="2131" to-port="0" />
+		<edge from-layer="2131" from-port="1" to-layer="2133" to-port="0" />
+		<edge from-layer="2132" from-port="0" to-layer="2133" to-port="1" />
+		<edge from-layer="2133" from-port="2" to-layer="2134" to-port="1" />
+		<edge from-layer="2134" from-port="2" to-layer="2136" to-port="0" />
 		<edge from-layer="2135" from-port="0" to-layer="2136" to-port="1" />
-		<edge from-layer="2136" from-port="2" to-layer="2137" to-port="1" />
-		<edge from-layer="2137" from-port="2" to-layer="2139" to-port="0" />
-		<edge from-layer="2138" from-port="0" to-layer="2139" to-port="1" />
-		<edge from-layer="2139" from-port="2" to-layer="2141" to-port="0" />
-		<edge from-layer="2140" from-port="0" to-layer="2141" to-port="1" />
-		<edge from-layer="2141" from-port="2" to-layer="2143" to-port="0" />
-		<edge from-layer="2142" from-port="0" to-layer="2143" to-port="1" />
-		<edge from-layer="2143" from-port="2" to-layer="2144" to-port="0" />
-		<edge from-layer="2144" from-port="1" to-layer="2149" to-port="0" />
-		<edge from-layer="2145" from-port="0" to-layer="2149" to-port="1" />
-		<edge from-layer="2146" from-port="0" to-layer="2149" to-port="2" />
-		<edge from-layer="2147" from-port="0" to-layer="2149" to-port="3" />
-		<edge from-layer="2148" from-port="0" to-layer="2149" to-port="4" />
-		<edge from-layer="2149" from-port="5" to-layer="2154" to-port="0" />
-		<edge from-layer="2150" from-port="0" to-layer="2151" to-port="0" />
-		<edge from-layer="2151" from-port="1" to-layer="2153" to-port="0" />
+		<edge from-layer="2136" from-port="2" to-layer="2138" to-port="0" />
+		<edge from-layer="2137" from-port="0" to-layer="2138" to-port="1" />
+		<edge from-layer="2138" from-port="2" to-layer="2140" to-port="0" />
+		<edge from-layer="2139" from-port="0" to-layer="2140" to-port="1" />
+		<edge from-layer="2140" from-port="2" to-layer="2141" to-port="0" />
+		<edge from-layer="2141" from-port="1" to-layer="2146" to-port="0" />
+		<edge from-layer="2142" from-port="0" to-layer="2146" to-port="1" />
+		<edge from-layer="2143" from-port="0" to-layer="2146" to-port="2" />
+		<edge from-layer="2144" from-port="0" to-layer="2146" to-port="3" />
+		<edge from-layer="2145" from-port="0" to-layer="2146" to-port="4" />
+		<edge from-layer="2146" from-port="5" to-layer="2151" to-port="0" />
+		<edge from-layer="2147" from-port="0" to-layer="2148" to-port="0" />
+		<edge from-layer="2148" from-port="1" to-layer="2150" to-port="0" />
+		<edge from-layer="2149" from-port="0" to-layer="2150" to-port="1" />
+		<edge from-layer="2150" from-port="2" to-layer="2151" to-port="1" />
+		<edge from-layer="2151" from-port="2" to-layer="2153" to-port="0" />
 		<edge from-layer="2152" from-port="0" to-layer="2153" to-port="1" />
-		<edge from-layer="2153" from-port="2" to-layer="2154" to-port="1" />
-		<edge from-layer="2154" from-port="2" to-layer="2156" to-port="0" />
-		<edge from-layer="2155" from-port="0" to-layer="2156" to-port="1" />
-		<edge from-layer="2156" from-port="2" to-layer="2161" to-port="0" />
-		<edge from-layer="2157" from-port="0" to-layer="2161" to-port="1" />
-		<edge from-layer="2158" from-port="0" to-layer="2161" to-port="2" />
-		<edge from-layer="2159" from-port="0" to-layer="2161" to-port="3" />
-		<edge from-layer="2160" from-port="0" to-layer="2161" to-port="4" />
-		<edge from-layer="2161" from-port="5" to-layer="2162" to-port="1" />
-		<edge from-layer="2162" from-port="2" to-layer="2167" to-port="0" />
-		<edge from-layer="2163" from-port="0" to-layer="2167" to-port="1" />
-		<edge from-layer="2164" from-port="0" to-layer="2167" to-port="2" />
-		<edge from-layer="2165" from-port="0" to-layer="2167" to-port="3" />
-		<edge from-layer="2166" from-port="0" to-layer="2167" to-port="4" />
-		<edge from-layer="2167" from-port="5" to-layer="2169" to-port="0" />
-		<edge from-layer="2167" from-port="5" to-layer="2175" to-port="0" />
-		<edge from-layer="2168" from-port="0" to-layer="2169" to-port="1" />
-		<edge from-layer="2169" from-port="2" to-layer="2174" to-port="0" />
-		<edge from-layer="2170" from-port="0" to-layer="2174" to-port="1" />
-		<edge from-layer="2171" from-port="0" to-layer="2174" to-port="2" />
-		<edge from-layer="2172" from-port="0" to-layer="2174" to-port="3" />
-		<edge from-layer="2173" from-port="0" to-layer="2174" to-port="4" />
-		<edge from-layer="2174" from-port="5" to-layer="2175" to-port="1" />
-		<edge from-layer="2175" from-port="2" to-layer="2180" to-port="0" />
-		<edge from-layer="2176" from-port="0" to-layer="2180" to-port="1" />
-		<edge from-layer="2177" from-port="0" to-layer="2180" to-port="2" />
-		<edge from-layer="2178" from-port="0" to-layer="2180" to-port="3" />
-		<edge from-layer="2179" from-port="0" to-layer="2180" to-port="4" />
-		<edge from-layer="2180" from-port="5" to-layer="2204" to-port="0" />
-		<edge from-layer="2180" from-port="5" to-layer="2182" to-port="0" />
-		<edge from-layer="2180" from-port="5" to-layer="2182" to-port="1" />
-		<edge from-layer="2181" from-port="0" to-layer="2198" to-port="0" />
-		<edge from-layer="2182" from-port="2" to-layer="2187" to-port="0" />
-		<edge from-layer="2183" from-port="0" to-layer="2187" to-port="1" />
-		<edge from-layer="2184" from-port="0" to-layer="2187" to-port="2" />
-		<edge from-layer="2185" from-port="0" to-layer="2187" to-port="3" />
-		<edge from-layer="2186" from-port="0" to-layer="2187" to-port="4" />
-		<edge from-layer="2187" from-port="5" to-layer="2189" to-port="0" />
-		<edge from-layer="2188" from-port="0" to-layer="2189" to-port="1" />
-		<edge from-layer="2189" from-port="2" to-layer="2191" to-port="0" />
-		<edge from-layer="2190" from-port="0" to-layer="2191" to-port="1" />
-		<edge from-layer="2191" from-port="2" to-layer="2196" to-port="0" />
-		<edge from-layer="2192" from-port="0" to-layer="2196" to-port="1" />
-		<edge from-layer="2193" from-port="0" to-layer="2196" to-port="2" />
-		<edge from-layer="2194" from-port="0" to-layer="2196" to-port="3" />
-		<edge from-layer="2195" from-port="0" to-layer="2196" to-port="4" />
-		<edge from-layer="2196" from-port="5" to-layer="2197" to-port="0" />
-		<edge from-layer="2197" from-port="1" to-layer="2198" to-port="1" />
-		<edge from-layer="2198" from-port="2" to-layer="2203" to-port="0" />
-		<edge from-layer="2199" from-port="0" to-layer="2203" to-port="1" />
-		<edge from-layer="2200" from-port="0" to-layer="2203" to-port="2" />
-		<edge from-layer="2201" from-port="0" to-layer="2203" to-port="3" />
-		<edge from-layer="2202" from-port="0" to-layer="2203" to-port="4" />
-		<edge from-layer="2203" from-port="5" to-layer="2204" to-port="1" />
-		<edge from-layer="2204" from-port="2" to-layer="2206" to-port="0" />
-		<edge from-layer="2205" from-port="0" to-layer="2206" to-port="1" />
-		<edge from-layer="2206" from-port="2" to-layer="2208" to-port="0" />
-		<edge from-layer="2207" from-port="0" to-layer="2208" to-port="1" />
-		<edge from-layer="2208" from-port="2" to-layer="2209" to-port="1" />
-		<edge from-layer="2209" from-port="3" to-layer="2210" to-port="2" />
-		<edge from-layer="2210" from-port="3" to-layer="2215" to-port="0" />
-		<edge from-layer="2211" from-port="0" to-layer="2215" to-port="1" />
-		<edge from-layer="2212" from-port="0" to-layer="2215" to-port="2" />
-		<edge from-layer="2213" from-port="0" to-layer="2215" to-port="3" />
-		<edge from-layer="2214" from-port="0" to-layer="2215" to-port="4" />
-		<edge from-layer="2215" from-port="5" to-layer="2220" to-port="0" />
-		<edge from-layer="2216" from-port="0" to-layer="2217" to-port="0" />
-		<edge from-layer="2217" from-port="1" to-layer="2219" to-port="0" />
-		<edge from-layer="2218" from-port="0" to-layer="2219" to-port="1" />
-		<edge from-layer="2219" from-port="2" to-layer="2220" to-port="1" />
-		<edge from-layer="2220" from-port="2" to-layer="2222" to-port="0" />
-		<edge from-layer="2221" from-port="0" to-layer="2222" to-port="1" />
-		<edge from-layer="2222" from-port="2" to-layer="2227" to-port="0" />
-		<edge from-layer="2223" from-port="0" to-layer="2227" to-port="1" />
-		<edge from-layer="2224" from-port="0" to-layer="2227" to-port="2" />
-		<edge from-layer="2225" from-port="0" to-layer="2227" to-port="3" />
-		<edge from-layer="2226" from-port="0" to-layer="2227" to-port="4" />
-		<edge from-layer="2227" from-port="5" to-layer="2230" to-port="0" />
-		<edge from-layer="2228" from-port="0" to-layer="2230" to-port="1" />
-		<edge from-layer="2229" from-port="0" to-layer="2230" to-port="2" />
-		<edge from-layer="2230" from-port="3" to-layer="2235" to-port="0" />
-		<edge from-layer="2231" from-port="0" to-layer="2235" to-port="1" />
-		<edge from-layer="2232" from-port="0" to-layer="2235" to-port="2" />
-		<edge from-layer="2233" from-port="0" to-layer="2235" to-port="3" />
-		<edge from-layer="2234" from-port="0" to-layer="2235" to-port="4" />
-		<edge from-layer="2235" from-port="5" to-layer="2236" to-port="1" />
-		<edge from-layer="2236" from-port="2" to-layer="2241" to-port="0" />
-		<edge from-layer="2237" from-port="0" to-layer="2241" to-port="1" />
-		<edge from-layer="2238" from-port="0" to-layer="2241" to-port="2" />
-		<edge from-layer="2239" from-port="0" to-layer="2241" to-port="3" />
-		<edge from-layer="2240" from-port="0" to-layer="2241" to-port="4" />
-		<edge from-layer="2241" from-port="5" to-layer="2423" to-port="0" />
-		<edge from-layer="2242" from-port="2" to-layer="2247" to-port="0" />
-		<edge from-layer="2243" from-port="0" to-layer="2244" to-port="0" />
-		<edge from-layer="2244" from-port="1" to-layer="2246" to-port="0" />
-		<edge from-layer="2245" from-port="0" to-layer="2246" to-port="1" />
-		<edge from-layer="2246" from-port="2" to-layer="2247" to-port="1" />
-		<edge from-layer="2247" from-port="2" to-layer="2249" to-port="0" />
-		<edge from-layer="2248" from-port="0" to-layer="2249" to-port="1" />
-		<edge from-layer="2249" from-port="2" to-layer="2254" to-port="0" />
-		<edge from-layer="2250" from-port="0" to-layer="2254" to-port="1" />
-		<edge from-layer="2251" from-port="0" to-layer="2254" to-port="2" />
-		<edge from-layer="2252" from-port="0" to-layer="2254" to-port="3" />
-		<edge from-layer="2253" from-port="0" to-layer="2254" to-port="4" />
-		<edge from-layer="2254" from-port="5" to-layer="2316" to-port="0" />
-		<edge from-layer="2254" from-port="5" to-layer="2261" to-port="0" />
-		<edge from-layer="2254" from-port="5" to-layer="2256" to-port="0" />
+		<edge from-layer="2153" from-port="2" to-layer="2158" to-port="0" />
+		<edge from-layer="2154" from-port="0" to-layer="2158" to-port="1" />
+		<edge from-layer="2155" from-port="0" to-layer="2158" to-port="2" />
+		<edge from-layer="2156" from-port="0" to-layer="2158" to-port="3" />
+		<edge from-layer="2157" from-port="0" to-layer="2158" to-port="4" />
+		<edge from-layer="2158" from-port="5" to-layer="2159" to-port="1" />
+		<edge from-layer="2159" from-port="2" to-layer="2164" to-port="0" />
+		<edge from-layer="2160" from-port="0" to-layer="2164" to-port="1" />
+		<edge from-layer="2161" from-port="0" to-layer="2164" to-port="2" />
+		<edge from-layer="2162" from-port="0" to-layer="2164" to-port="3" />
+		<edge from-layer="2163" from-port="0" to-layer="2164" to-port="4" />
+		<edge from-layer="2164" from-port="5" to-layer="2166" to-port="0" />
+		<edge from-layer="2164" from-port="5" to-layer="2172" to-port="0" />
+		<edge from-layer="2165" from-port="0" to-layer="2166" to-port="1" />
+		<edge from-layer="2166" from-port="2" to-layer="2171" to-port="0" />
+		<edge from-layer="2167" from-port="0" to-layer="2171" to-port="1" />
+		<edge from-layer="2168" from-port="0" to-layer="2171" to-port="2" />
+		<edge from-layer="2169" from-port="0" to-layer="2171" to-port="3" />
+		<edge from-layer="2170" from-port="0" to-layer="2171" to-port="4" />
+		<edge from-layer="2171" from-port="5" to-layer="2172" to-port="1" />
+		<edge from-layer="2172" from-port="2" to-layer="2177" to-port="0" />
+		<edge from-layer="2173" from-port="0" to-layer="2177" to-port="1" />
+		<edge from-layer="2174" from-port="0" to-layer="2177" to-port="2" />
+		<edge from-layer="2175" from-port="0" to-layer="2177" to-port="3" />
+		<edge from-layer="2176" from-port="0" to-layer="2177" to-port="4" />
+		<edge from-layer="2177" from-port="5" to-layer="2179" to-port="1" />
+		<edge from-layer="2177" from-port="5" to-layer="2201" to-port="0" />
+		<edge from-layer="2177" from-port="5" to-layer="2179" to-port="0" />
+		<edge from-layer="2178" from-port="0" to-layer="2195" to-port="0" />
+		<edge from-layer="2179" from-port="2" to-layer="2184" to-port="0" />
+		<edge from-layer="2180" from-port="0" to-layer="2184" to-port="1" />
+		<edge from-layer="2181" from-port="0" to-layer="2184" to-port="2" />
+		<edge from-layer="2182" from-port="0" to-layer="2184" to-port="3" />
+		<edge from-layer="2183" from-port="0" to-layer="2184" to-port="4" />
+		<edge from-layer="2184" from-port="5" to-layer="2186" to-port="0" />
+		<edge from-layer="2185" from-port="0" to-layer="2186" to-port="1" />
+		<edge from-layer="2186" from-port="2" to-layer="2188" to-port="0" />
+		<edge from-layer="2187" from-port="0" to-layer="2188" to-port="1" />
+		<edge from-layer="2188" from-port="2" to-layer="2193" to-port="0" />
+		<edge from-layer="2189" from-port="0" to-layer="2193" to-port="1" />
+		<edge from-layer="2190" from-port="0" to-layer="2193" to-port="2" />
+		<edge from-layer="2191" from-port="0" to-layer="2193" to-port="3" />
+		<edge from-layer="2192" from-port="0" to-layer="2193" to-port="4" />
+		<edge from-layer="2193" from-port="5" to-layer="2194" to-port="0" />
+		<edge from-layer="2194" from-port="1" to-layer="2195" to-port="1" />
+		<edge from-layer="2195" from-port="2" to-layer="2200" to-port="0" />
+		<edge from-layer="2196" from-port="0" to-layer="2200" to-port="1" />
+		<edge from-layer="2197" from-port="0" to-layer="2200" to-port="2" />
+		<edge from-layer="2198" from-port="0" to-layer="2200" to-port="3" />
+		<edge from-layer="2199" from-port="0" to-layer="2200" to-port="4" />
+		<edge from-layer="2200" from-port="5" to-layer="2201" to-port="1" />
+		<edge from-layer="2201" from-port="2" to-layer="2203" to-port="0" />
+		<edge from-layer="2202" from-port="0" to-layer="2203" to-port="1" />
+		<edge from-layer="2203" from-port="2" to-layer="2205" to-port="0" />
+		<edge from-layer="2204" from-port="0" to-layer="2205" to-port="1" />
+		<edge from-layer="2205" from-port="2" to-layer="2206" to-port="2" />
+		<edge from-layer="2206" from-port="3" to-layer="2211" to-port="0" />
+		<edge from-layer="2207" from-port="0" to-layer="2211" to-port="1" />
+		<edge from-layer="2208" from-port="0" to-layer="2211" to-port="2" />
+		<edge from-layer="2209" from-port="0" to-layer="2211" to-port="3" />
+		<edge from-layer="2210" from-port="0" to-layer="2211" to-port="4" />
+		<edge from-layer="2211" from-port="5" to-layer="2216" to-port="0" />
+		<edge from-layer="2212" from-port="0" to-layer="2213" to-port="0" />
+		<edge from-layer="2213" from-port="1" to-layer="2215" to-port="0" />
+		<edge from-layer="2214" from-port="0" to-layer="2215" to-port="1" />
+		<edge from-layer="2215" from-port="2" to-layer="2216" to-port="1" />
+		<edge from-layer="2216" from-port="2" to-layer="2218" to-port="0" />
+		<edge from-layer="2217" from-port="0" to-layer="2218" to-port="1" />
+		<edge from-layer="2218" from-port="2" to-layer="2223" to-port="0" />
+		<edge from-layer="2219" from-port="0" to-layer="2223" to-port="1" />
+		<edge from-layer="2220" from-port="0" to-layer="2223" to-port="2" />
+		<edge from-layer="2221" from-port="0" to-layer="2223" to-port="3" />
+		<edge from-layer="2222" from-port="0" to-layer="2223" to-port="4" />
+		<edge from-layer="2223" from-port="5" to-layer="2226" to-port="0" />
+		<edge from-layer="2224" from-port="0" to-layer="2226" to-port="1" />
+		<edge from-layer="2225" from-port="0" to-layer="2226" to-port="2" />
+		<edge from-layer="2226" from-port="3" to-layer="2231" to-port="0" />
+		<edge from-layer="2227" from-port="0" to-layer="2231" to-port="1" />
+		<edge from-layer="2228" from-port="0" to-layer="2231" to-port="2" />
+		<edge from-layer="2229" from-port="0" to-layer="2231" to-port="3" />
+		<edge from-layer="2230" from-port="0" to-layer="2231" to-port="4" />
+		<edge from-layer="2231" from-port="5" to-layer="2232" to-port="1" />
+		<edge from-layer="2232" from-port="2" to-layer="2237" to-port="0" />
+		<edge from-layer="2233" from-port="0" to-layer="2237" to-port="1" />
+		<edge from-layer="2234" from-port="0" to-layer="2237" to-port="2" />
+		<edge from-layer="2235" from-port="0" to-layer="2237" to-port="3" />
+		<edge from-layer="2236" from-port="0" to-layer="2237" to-port="4" />
+		<edge from-layer="2237" from-port="5" to-layer="2419" to-port="0" />
+		<edge from-layer="2238" from-port="2" to-layer="2243" to-port="0" />
+		<edge from-layer="2239" from-port="0" to-layer="2240" to-port="0" />
+		<edge from-layer="2240" from-port="1" to-layer="2242" to-port="0" />
+		<edge from-layer="2241" from-port="0" to-layer="2242" to-port="1" />
+		<edge from-layer="2242" from-port="2" to-layer="2243" to-port="1" />
+		<edge from-layer="2243" from-port="2" to-layer="2245" to-port="0" />
+		<edge from-layer="2244" from-port="0" to-layer="2245" to-port="1" />
+		<edge from-layer="2245" from-port="2" to-layer="2250" to-port="0" />
+		<edge from-layer="2246" from-port="0" to-layer="2250" to-port="1" />
+		<edge from-layer="2247" from-port="0" to-layer="2250" to-port="2" />
+		<edge from-layer="2248" from-port="0" to-layer="2250" to-port="3" />
+		<edge from-layer="2249" from-port="0" to-layer="2250" to-port="4" />
+		<edge from-layer="2250" from-port="5" to-layer="2312" to-port="0" />
+		<edge from-layer="2250" from-port="5" to-layer="2257" to-port="0" />
+		<edge from-layer="2250" from-port="5" to-layer="2252" to-port="0" />
+		<edge from-layer="2251" from-port="0" to-layer="2252" to-port="1" />
+		<edge from-layer="2252" from-port="2" to-layer="2268" to-port="0" />
+		<edge from-layer="2253" from-port="0" to-layer="2254" to-port="0" />
+		<edge from-layer="2254" from-port="1" to-layer="2256" to-port="0" />
 		<edge from-layer="2255" from-port="0" to-layer="2256" to-port="1" />
-		<edge from-layer="2256" from-port="2" to-layer="2272" to-port="0" />
-		<edge from-layer="2257" from-port="0" to-layer="2258" to-port="0" />
-		<edge from-layer="2258" from-port="1" to-layer="2260" to-port="0" />
-		<edge from-layer="2259" from-port="0" to-layer="2260" to-port="1" />
-		<edge from-layer="2260" from-port="2" to-layer="2261" to-port="1" />
-		<edge from-layer="2261" from-port="2" to-layer="2263" to-port="0" />
-		<edge from-layer="2262" from-port="0" to-layer="2263" to-port="1" />
-		<edge from-layer="2263" from-port="2" to-layer="2265" to-port="0" />
-		<edge from-layer="2264" from-port="0" to-layer="2265" to-port="1" />
-		<edge from-layer="2265" from-port="2" to-layer="2266" to-port="0" />
-		<edge from-layer="2266" from-port="1" to-layer="2271" to-port="0" />
-		<edge from-layer="2267" from-port="0" to-layer="2271" to-port="1" />
-		<edge from-layer="2268" from-port="0" to-layer="2271" to-port="2" />
-		<edge from-layer="2269" from-port="0" to-layer="2271" to-port="3" />
-		<edge from-layer="2270" from-port="0" to-layer="2271" to-port="4" />
-		<edge from-layer="2271" from-port="5" to-layer="2272" to-port="1" />
-		<edge from-layer="2272" from-port="2" to-layer="2277" to-port="0" />
-		<edge from-layer="2273" from-port="0" to-layer="2277" to-port="1" />
-		<edge from-layer="2274" from-port="0" to-layer="2277" to-port="2" />
-		<edge from-layer="2275" from-port="0" to-layer="2277" to-port="3" />
-		<edge from-layer="2276" from-port="0" to-layer="2277" to-port="4" />
-		<edge from-layer="2277" from-port="5" to-layer="2279" to-port="0" />
+		<edge from-layer="2256" from-port="2" to-layer="2257" to-port="1" />
+		<edge from-layer="2257" from-port="2" to-layer="2259" to-port="0" />
+		<edge from-layer="2258" from-port="0" to-layer="2259" to-port="1" />
+		<edge from-layer="2259" from-port="2" to-layer="2261" to-port="0" />
+		<edge from-layer="2260" from-port="0" to-layer="2261" to-port="1" />
+		<edge from-layer="2261" from-port="2" to-layer="2262" to-port="0" />
+		<edge from-layer="2262" from-port="1" to-layer="2267" to-port="0" />
+		<edge from-layer="2263" from-port="0" to-layer="2267" to-port="1" />
+		<edge from-layer="2264" from-port="0" to-layer="2267" to-port="2" />
+		<edge from-layer="2265" from-port="0" to-layer="2267" to-port="3" />
+		<edge from-layer="2266" from-port="0" to-layer="2267" to-port="4" />
+		<edge from-layer="2267" from-port="5" to-layer="2268" to-port="1" />
+		<edge from-layer="2268" from-port="2" to-layer="2273" to-port="0" />
+		<edge from-layer="2269" from-port="0" to-layer="2273" to-port="1" />
+		<edge from-layer="2270" from-port="0" to-layer="2273" to-port="2" />
+		<edge from-layer="2271" from-port="0" to-layer="2273" to-port="3" />
+		<edge from-layer="2272" from-port="0" to-layer="2273" to-port="4" />
+		<edge from-layer="2273" from-port="5" to-layer="2275" to-port="0" />
+		<edge from-layer="2274" from-port="0" to-layer="2275" to-port="1" />
+		<edge from-layer="2274" from-port="0" to-layer="2461" to-port="1" />
+		<edge from-layer="2275" from-port="2" to-layer="2280" to-port="0" />
+		<edge from-layer="2276" from-port="0" to-layer="2277" to-port="0" />
+		<edge from-layer="2277" from-port="1" to-layer="2279" to-port="0" />
 		<edge from-layer="2278" from-port="0" to-layer="2279" to-port="1" />
-		<edge from-layer="2278" from-port="0" to-layer="2465" to-port="1" />
-		<edge from-layer="2279" from-port="2" to-layer="2284" to-port="0" />
-		<edge from-layer="2280" from-port="0" to-layer="2281" to-port="0" />
-		<edge from-layer="2281" from-port="1" to-layer="2283" to-port="0" />
-		<edge from-layer="2282" from-port="0" to-layer="2283" to-port="1" />
-		<edge from-layer="2283" from-port="2" to-layer="2284" to-port="1" />
-		<edge from-layer="2284" from-port="2" to-layer="2286" to-port="0" />
-		<edge from-layer="2285" from-port="0" to-layer="2286" to-port="1" />
-		<edge from-layer="2286" from-port="2" to-layer="2291" to-port="0" />
-		<edge from-layer="2287" from-port="0" to-layer="2291" to-port="1" />
-		<edge from-layer="2288" from-port="0" to-layer="2291" to-port="2" />
-		<edge from-layer="2289" from-port="0" to-layer="2291" to-port="3" />
-		<edge from-layer="2290" from-port="0" to-layer="2291" to-port="4" />
-		<edge from-layer="2291" from-port="5" to-layer="2293" to-port="0" />
+		<edge from-layer="2279" from-port="2" to-layer="2280" to-port="1" />
+		<edge from-layer="2280" from-port="2" to-layer="2282" to-port="0" />
+		<edge from-layer="2281" from-port="0" to-layer="2282" to-port="1" />
+		<edge from-layer="2282" from-port="2" to-layer="2287" to-port="0" />
+		<edge from-layer="2283" from-port="0" to-layer="2287" to-port="1" />
+		<edge from-layer="2284" from-port="0" to-layer="2287" to-port="2" />
+		<edge from-layer="2285" from-port="0" to-layer="2287" to-port="3" />
+		<edge from-layer="2286" from-port="0" to-layer="2287" to-port="4" />
+		<edge from-layer="2287" from-port="5" to-layer="2289" to-port="0" />
+		<edge from-layer="2288" from-port="0" to-layer="2289" to-port="1" />
+		<edge from-layer="2289" from-port="2" to-layer="2291" to-port="0" />
+		<edge from-layer="2290" from-port="0" to-layer="2291" to-port="1" />
+		<edge from-layer="2291" from-port="2" to-layer="2293" to-port="0" />
 		<edge from-layer="2292" from-port="0" to-layer="2293" to-port="1" />
-		<edge from-layer="2293" from-port="2" to-layer="2295" to-port="0" />
-		<edge from-layer="2294" from-port="0" to-layer="2295" to-port="1" />
-		<edge from-layer="2295" from-port="2" to-layer="2297" to-port="0" />
-		<edge from-layer="2296" from-port="0" to-layer="2297" to-port="1" />
-		<edge from-layer="2297" from-port="2" to-layer="2298" to-port="0" />
-		<edge from-layer="2298" from-port="1" to-layer="2303" to-port="0" />
-		<edge from-layer="2299" from-port="0" to-layer="2303" to-port="1" />
-		<edge from-layer="2300" from-port="0" to-layer="2303" to-port="2" />
-		<edge from-layer="2301" from-port="0" to-layer="2303" to-port="3" />
-		<edge from-layer="2302" from-port="0" to-layer="2303" to-port="4" />
-		<edge from-layer="2303" from-port="5" to-layer="2308" to-port="0" />
-		<edge from-layer="2304" from-port="0" to-layer="2305" to-port="0" />
-		<edge from-layer="2305" from-port="1" to-layer="2307" to-port="0" />
-		<edge from-layer="2306" from-port="0" to-layer="2307" to-port="1" />
-		<edge from-layer="2307" from-port="2" to-layer="2308" to-port="1" />
-		<edge from-layer="2308" from-port="2" to-layer="2310" to-port="0" />
-		<edge from-layer="2309" from-port="0" to-layer="2310" to-port="1" />
-		<edge from-layer="2310" from-port="2" to-layer="2315" to-port="0" />
-		<edge from-layer="2311" from-port="0" to-layer="2315" to-port="1" />
-		<edge from-layer="2312" from-port="0" to-layer="2315" to-port="2" />
-		<edge from-layer="2313" from-port="0" to-layer="2315" to-port="3" />
-		<edge from-layer="2314" from-port="0" to-layer="2315" to-port="4" />
-		<edge from-layer="2315" from-port="5" to-layer="2316" to-port="1" />
-		<edge from-layer="2316" from-port="2" to-layer="2321" to-port="0" />
-		<edge from-layer="2317" from-port="0" to-layer="2321" to-port="1" />
-		<edge from-layer="2318" from-port="0" to-layer="2321" to-port="2" />
-		<edge from-layer="2319" from-port="0" to-layer="2321" to-port="3" />
-		<edge from-layer="2320" from-port="0" to-layer="2321" to-port="4" />
-		<edge from-layer="2321" from-port="5" to-layer="2326" to-port="0" />
-		<edge from-layer="2321" from-port="5" to-layer="2351" to-port="0" />
-		<edge from-layer="2322" from-port="0" to-layer="2323" to-port="0" />
-		<edge from-layer="2323" from-port="1" to-layer="2325" to-port="0" />
-		<edge from-layer="2324" from-port="0" to-layer="2325" to-port="1" />
-		<edge from-layer="2325" from-port="2" to-layer="2326" to-port="1" />
+		<edge from-layer="2293" from-port="2" to-layer="2294" to-port="0" />
+		<edge from-layer="2294" from-port="1" to-layer="2299" to-port="0" />
+		<edge from-layer="2295" from-port="0" to-layer="2299" to-port="1" />
+		<edge from-layer="2296" from-port="0" to-layer="2299" to-port="2" />
+		<edge from-layer="2297" from-port="0" to-layer="2299" to-port="3" />
+		<edge from-layer="2298" from-port="0" to-layer="2299" to-port="4" />
+		<edge from-layer="2299" from-port="5" to-layer="2304" to-port="0" />
+		<edge from-layer="2300" from-port="0" to-layer="2301" to-port="0" />
+		<edge from-layer="2301" from-port="1" to-layer="2303" to-port="0" />
+		<edge from-layer="2302" from-port="0" to-layer="2303" to-port="1" />
+		<edge from-layer="2303" from-port="2" to-layer="2304" to-port="1" />
+		<edge from-layer="2304" from-port="2" to-layer="2306" to-port="0" />
+		<edge from-layer="2305" from-port="0" to-layer="2306" to-port="1" />
+		<edge from-layer="2306" from-port="2" to-layer="2311" to-port="0" />
+		<edge from-layer="2307" from-port="0" to-layer="2311" to-port="1" />
+		<edge from-layer="2308" from-port="0" to-layer="2311" to-port="2" />
+		<edge from-layer="2309" from-port="0" to-layer="2311" to-port="3" />
+		<edge from-layer="2310" from-port="0" to-layer="2311" to-port="4" />
+		<edge from-layer="2311" from-port="5" to-layer="2312" to-port="1" />
+		<edge from-layer="2312" from-port="2" to-layer="2317" to-port="0" />
+		<edge from-layer="2313" from-port="0" to-layer="2317" to-port="1" />
+		<edge from-layer="2314" from-port="0" to-layer="2317" to-port="2" />
+		<edge from-layer="2315" from-port="0" to-layer="2317" to-port="3" />
+		<edge from-layer="2316" from-port="0" to-layer="2317" to-port="4" />
+		<edge from-layer="2317" from-port="5" to-layer="2322" to-port="0" />
+		<edge from-layer="2317" from-port="5" to-layer="2347" to-port="0" />
+		<edge from-layer="2318" from-port="0" to-layer="2319" to-port="0" />
+		<edge from-layer="2319" from-port="1" to-layer="2321" to-port="0" />
+		<edge from-layer="2320" from-port="0" to-layer="2321" to-port="1" />
+		<edge from-layer="2321" from-port="2" to-layer="2322" to-port="1" />
+		<edge from-layer="2322" from-port="2" to-layer="2324" to-port="0" />
+		<edge from-layer="2323" from-port="0" to-layer="2324" to-port="1" />
+		<edge from-layer="2324" from-port="2" to-layer="2326" to-port="0" />
+		<edge from-layer="2325" from-port="0" to-layer="2326" to-port="1" />
 		<edge from-layer="2326" from-port="2" to-layer="2328" to-port="0" />
 		<edge from-layer="2327" from-port="0" to-layer="2328" to-port="1" />
-		<edge from-layer="2328" from-port="2" to-layer="2330" to-port="0" />
-		<edge from-layer="2329" from-port="0" to-layer="2330" to-port="1" />
-		<edge from-layer="2330" from-port="2" to-layer="2332" to-port="0" />
-		<edge from-layer="2331" from-port="0" to-layer="2332" to-port="1" />
-		<edge from-layer="2332" from-port="2" to-layer="2333" to-port="0" />
-		<edge from-layer="2333" from-port="1" to-layer="2338" to-port="0" />
-		<edge from-layer="2334" from-port="0" to-layer="2338" to-port="1" />
-		<edge from-layer="2335" from-port="0" to-layer="2338" to-port="2" />
-		<edge from-layer="2336" from-port="0" to-layer="2338" to-port="3" />
-		<edge from-layer="2337" from-port="0" to-layer="2338" to-port="4" />
-		<edge from-layer="2338" from-port="5" to-layer="2343" to-port="0" />
-		<edge from-layer="2339" from-port="0" to-layer="2340" to-port="0" />
-		<edge from-layer="2340" from-port="1" to-layer="2342" to-port="0" />
-		<edge from-layer="2341" from-port="0" to-layer="2342" to-port="1" />
-		<edge from-layer="2342" from-port="2" to-layer="2343" to-port="1" />
-		<edge from-layer="2343" from-port="2" to-layer="2345" to-port="0" />
-		<edge from-layer="2344" from-port="0" to-layer="2345" to-port="1" />
-		<edge from-layer="2345" from-port="2" to-layer="2350" to-port="0" />
-		<edge from-layer="2346" from-port="0" to-layer="2350" to-port="1" />
-		<edge from-layer="2347" from-port="0" to-layer="2350" to-port="2" />
-		<edge from-layer="2348" from-port="0" to-layer="2350" to-port="3" />
-		<edge from-layer="2349" from-port="0" to-layer="2350" to-port="4" />
-		<edge from-layer="2350" from-port="5" to-layer="2351" to-port="1" />
-		<edge from-layer="2351" from-port="2" to-layer="2356" to-port="0" />
-		<edge from-layer="2352" from-port="0" to-layer="2356" to-port="1" />
-		<edge from-layer="2353" from-port="0" to-layer="2356" to-port="2" />
-		<edge from-layer="2354" from-port="0" to-layer="2356" to-port="3" />
-		<edge from-layer="2355" from-port="0" to-layer="2356" to-port="4" />
-		<edge from-layer="2356" from-port="5" to-layer="2358" to-port="0" />
-		<edge from-layer="2356" from-port="5" to-layer="2364" to-port="0" />
-		<edge from-layer="2357" from-port="0" to-layer="2358" to-port="1" />
-		<edge from-layer="2358" from-port="2" to-layer="2363" to-port="0" />
-		<edge from-layer="2359" from-port="0" to-layer="2363" to-port="1" />
-		<edge from-layer="2360" from-port="0" to-layer="2363" to-port="2" />
-		<edge from-layer="2361" from-port="0" to-layer="2363" to-port="3" />
-		<edge from-layer="2362" from-port="0" to-layer="2363" to-port="4" />
-		<edge from-layer="2363" from-port="5" to-layer="2364" to-port="1" />
-		<edge from-layer="2364" from-port="2" to-layer="2369" to-port="0" />
-		<edge from-layer="2365" from-port="0" to-layer="2369" to-port="1" />
-		<edge from-layer="2366" from-port="0" to-layer="2369" to-port="2" />
-		<edge from-layer="2367" from-port="0" to-layer="2369" to-port="3" />
-		<edge from-layer="2368" from-port="0" to-layer="2369" to-port="4" />
-		<edge from-layer="2369" from-port="5" to-layer="2371" to-port="0" />
-		<edge from-layer="2369" from-port="5" to-layer="2371" to-port="1" />
-		<edge from-layer="2369" from-port="5" to-layer="2393" to-port="0" />
-		<edge from-layer="2370" from-port="0" to-layer="2387" to-port="0" />
-		<edge from-layer="2371" from-port="2" to-layer="2376" to-port="0" />
-		<edge from-layer="2372" from-port="0" to-layer="2376" to-port="1" />
-		<edge from-layer="2373" from-port="0" to-layer="2376" to-port="2" />
-		<edge from-layer="2374" from-port="0" to-layer="2376" to-port="3" />
-		<edge from-layer="2375" from-port="0" to-layer="2376" to-port="4" />
-		<edge from-layer="2376" from-port="5" to-layer="2378" to-port="0" />
-		<edge from-layer="2377" from-port="0" to-layer="2378" to-port="1" />
-		<edge from-layer="2378" from-port="2" to-layer="2380" to-port="0" />
-		<edge from-layer="2379" from-port="0" to-layer="2380" to-port="1" />
-		<edge from-layer="2380" from-port="2" to-layer="2385" to-port="0" />
-		<edge from-layer="2381" from-port="0" to-layer="2385" to-port="1" />
-		<edge from-layer="2382" from-port="0" to-layer="2385" to-port="2" />
-		<edge from-layer="2383" from-port="0" to-layer="2385" to-port="3" />
-		<edge from-layer="2384" from-port="0" to-layer="2385" to-port="4" />
-		<edge from-layer="2385" from-port="5" to-layer="2386" to-port="0" />
-		<edge from-layer="2386" from-port="1" to-layer="2387" to-port="1" />
-		<edge from-layer="2387" from-port="2" to-layer="2392" to-port="0" />
-		<edge from-layer="2388" from-port="0" to-layer="2392" to-port="1" />
-		<edge from-layer="2389" from-port="0" to-layer="2392" to-port="2" />
-		<edge from-layer="2390" from-port="0" to-layer="2392" to-port="3" />
-		<edge from-layer="2391" from-port="0" to-layer="2392" to-port="4" />
-		<edge from-layer="2392" from-port="5" to-layer="2393" to-port="1" />
-		<edge from-layer="2393" from-port="2" to-layer="2395" to-port="0" />
-		<edge from-layer="2394" from-port="0" to-layer="2395" to-port="1" />
-		<edge from-layer="2395" from-port="2" to-layer="2397" to-port="0" />
-		<edge from-layer="2396" from-port="0" to-layer="2397" to-port="1" />
-		<edge from-layer="2397" from-port="2" to-layer="2402" to-port="0" />
-		<edge from-layer="2398" from-port="0" to-layer="2402" to-port="1" />
-		<edge from-layer="2399" from-port="0" to-layer="2402" to-port="2" />
-		<edge from-layer="2400" from-port="0" to-layer="2402" to-port="3" />
-		<edge from-layer="2401" from-port="0" to-layer="2402" to-port="4" />
-		<edge from-layer="2402" from-port="5" to-layer="2407" to-port="0" />
-		<edge from-layer="2403" from-port="0" to-layer="2404" to-port="0" />
-		<edge from-layer="2404" from-port="1" to-layer="2406" to-port="0" />
-		<edge from-layer="2405" from-port="0" to-layer="2406" to-port="1" />
-		<edge from-layer="2406" from-port="2" to-layer="2407" to-port="1" />
-		<edge from-layer="2407" from-port="2" to-layer="2409" to-port="0" />
-		<edge from-layer="2408" from-port="0" to-layer="2409" to-port="1" />
-		<edge from-layer="2409" from-port="2" to-layer="2414" to-port="0" />
-		<edge from-layer="2410" from-port="0" to-layer="2414" to-port="1" />
-		<edge from-layer="2411" from-port="0" to-layer="2414" to-port="2" />
-		<edge from-layer="2412" from-port="0" to-layer="2414" to-port="3" />
-		<edge from-layer="2413" from-port="0" to-layer="2414" to-port="4" />
-		<edge from-layer="2414" from-port="5" to-layer="2417" to-port="0" />
-		<edge from-layer="2415" from-port="0" to-layer="2417" to-port="1" />
-		<edge from-layer="2416" from-port="0" to-layer="2417" to-port="2" />
-		<edge from-layer="2417" from-port="3" to-layer="2422" to-port="0" />
-		<edge from-layer="2418" from-port="0" to-layer="2422" to-port="1" />
-		<edge from-layer="2419" from-port="0" to-layer="2422" to-port="2" />
-		<edge from-layer="2420" from-port="0" to-layer="2422" to-port="3" />
-		<edge from-layer="2421" from-port="0" to-layer="2422" to-port="4" />
-		<edge from-layer="2422" from-port="5" to-layer="2423" to-port="1" />
-		<edge from-layer="2423" from-port="2" to-layer="2428" to-port="0" />
-		<edge from-layer="2424" from-port="0" to-layer="2428" to-port="1" />
-		<edge from-layer="2425" from-port="0" to-layer="2428" to-port="2" />
-		<edge from-layer="2426" from-port="0" to-layer="2428" to-port="3" />
-		<edge from-layer="2427" from-port="0" to-layer="2428" to-port="4" />
-		<edge from-layer="2428" from-port="5" to-layer="2601" to-port="0" />
-		<edge from-layer="2429" from-port="2" to-layer="2434" to-port="0" />
-		<edge from-layer="2430" from-port="0" to-layer="2431" to-port="0" />
-		<edge from-layer="2431" from-port="1" to-layer="2433" to-port="0" />
-		<edge from-layer="2432" from-port="0" to-layer="2433" to-port="1" />
-		<edge from-layer="2433" from-port="2" to-layer="2434" to-port="1" />
-		<edge from-layer="2434" from-port="2" to-layer="2436" to-port="0" />
-		<edge from-layer="2435" from-port="0" to-layer="2436" to-port="1" />
-		<edge from-layer="2436" from-port="2" to-layer="2441" to-port="0" />
-		<edge from-layer="2437" from-port="0" to-layer="2441" to-port="1" />
-		<edge from-layer="2438" from-port="0" to-layer="2441" to-port="2" />
-		<edge from-layer="2439" from-port="0" to-layer="2441" to-port="3" />
-		<edge from-layer="2440" from-port="0" to-layer="2441" to-port="4" />
-		<edge from-layer="2441" from-port="5" to-layer="2502" to-port="0" />
-		<edge from-layer="2441" from-port="5" to-layer="2448" to-port="0" />
-		<edge from-layer="2441" from-port="5" to-layer="2443" to-port="0" />
+		<edge from-layer="2328" from-port="2" to-layer="2329" to-port="0" />
+		<edge from-layer="2329" from-port="1" to-layer="2334" to-port="0" />
+		<edge from-layer="2330" from-port="0" to-layer="2334" to-port="1" />
+		<edge from-layer="2331" from-port="0" to-layer="2334" to-port="2" />
+		<edge from-layer="2332" from-port="0" to-layer="2334" to-port="3" />
+		<edge from-layer="2333" from-port="0" to-layer="2334" to-port="4" />
+		<edge from-layer="2334" from-port="5" to-layer="2339" to-port="0" />
+		<edge from-layer="2335" from-port="0" to-layer="2336" to-port="0" />
+		<edge from-layer="2336" from-port="1" to-layer="2338" to-port="0" />
+		<edge from-layer="2337" from-port="0" to-layer="2338" to-port="1" />
+		<edge from-layer="2338" from-port="2" to-layer="2339" to-port="1" />
+		<edge from-layer="2339" from-port="2" to-layer="2341" to-port="0" />
+		<edge from-layer="2340" from-port="0" to-layer="2341" to-port="1" />
+		<edge from-layer="2341" from-port="2" to-layer="2346" to-port="0" />
+		<edge from-layer="2342" from-port="0" to-layer="2346" to-port="1" />
+		<edge from-layer="2343" from-port="0" to-layer="2346" to-port="2" />
+		<edge from-layer="2344" from-port="0" to-layer="2346" to-port="3" />
+		<edge from-layer="2345" from-port="0" to-layer="2346" to-port="4" />
+		<edge from-layer="2346" from-port="5" to-layer="2347" to-port="1" />
+		<edge from-layer="2347" from-port="2" to-layer="2352" to-port="0" />
+		<edge from-layer="2348" from-port="0" to-layer="2352" to-port="1" />
+		<edge from-layer="2349" from-port="0" to-layer="2352" to-port="2" />
+		<edge from-layer="2350" from-port="0" to-layer="2352" to-port="3" />
+		<edge from-layer="2351" from-port="0" to-layer="2352" to-port="4" />
+		<edge from-layer="2352" from-port="5" to-layer="2354" to-port="0" />
+		<edge from-layer="2352" from-port="5" to-layer="2360" to-port="0" />
+		<edge from-layer="2353" from-port="0" to-layer="2354" to-port="1" />
+		<edge from-layer="2354" from-port="2" to-layer="2359" to-port="0" />
+		<edge from-layer="2355" from-port="0" to-layer="2359" to-port="1" />
+		<edge from-layer="2356" from-port="0" to-layer="2359" to-port="2" />
+		<edge from-layer="2357" from-port="0" to-layer="2359" to-port="3" />
+		<edge from-layer="2358" from-port="0" to-layer="2359" to-port="4" />
+		<edge from-layer="2359" from-port="5" to-layer="2360" to-port="1" />
+		<edge from-layer="2360" from-port="2" to-layer="2365" to-port="0" />
+		<edge from-layer="2361" from-port="0" to-layer="2365" to-port="1" />
+		<edge from-layer="2362" from-port="0" to-layer="2365" to-port="2" />
+		<edge from-layer="2363" from-port="0" to-layer="2365" to-port="3" />
+		<edge from-layer="2364" from-port="0" to-layer="2365" to-port="4" />
+		<edge from-layer="2365" from-port="5" to-layer="2367" to-port="0" />
+		<edge from-layer="2365" from-port="5" to-layer="2367" to-port="1" />
+		<edge from-layer="2365" from-port="5" to-layer="2389" to-port="0" />
+		<edge from-layer="2366" from-port="0" to-layer="2383" to-port="0" />
+		<edge from-layer="2367" from-port="2" to-layer="2372" to-port="0" />
+		<edge from-layer="2368" from-port="0" to-layer="2372" to-port="1" />
+		<edge from-layer="2369" from-port="0" to-layer="2372" to-port="2" />
+		<edge from-layer="2370" from-port="0" to-layer="2372" to-port="3" />
+		<edge from-layer="2371" from-port="0" to-layer="2372" to-port="4" />
+		<edge from-layer="2372" from-port="5" to-layer="2374" to-port="0" />
+		<edge from-layer="2373" from-port="0" to-layer="2374" to-port="1" />
+		<edge from-layer="2374" from-port="2" to-layer="2376" to-port="0" />
+		<edge from-layer="2375" from-port="0" to-layer="2376" to-port="1" />
+		<edge from-layer="2376" from-port="2" to-layer="2381" to-port="0" />
+		<edge from-layer="2377" from-port="0" to-layer="2381" to-port="1" />
+		<edge from-layer="2378" from-port="0" to-layer="2381" to-port="2" />
+		<edge from-layer="2379" from-port="0" to-layer="2381" to-port="3" />
+		<edge from-layer="2380" from-port="0" to-layer="2381" to-port="4" />
+		<edge from-layer="2381" from-port="5" to-layer="2382" to-port="0" />
+		<edge from-layer="2382" from-port="1" to-layer="2383" to-port="1" />
+		<edge from-layer="2383" from-port="2" to-layer="2388" to-port="0" />
+		<edge from-layer="2384" from-port="0" to-layer="2388" to-port="1" />
+		<edge from-layer="2385" from-port="0" to-layer="2388" to-port="2" />
+		<edge from-layer="2386" from-port="0" to-layer="2388" to-port="3" />
+		<edge from-layer="2387" from-port="0" to-layer="2388" to-port="4" />
+		<edge from-layer="2388" from-port="5" to-layer="2389" to-port="1" />
+		<edge from-layer="2389" from-port="2" to-layer="2391" to-port="0" />
+		<edge from-layer="2390" from-port="0" to-layer="2391" to-port="1" />
+		<edge from-layer="2391" from-port="2" to-layer="2393" to-port="0" />
+		<edge from-layer="2392" from-port="0" to-layer="2393" to-port="1" />
+		<edge from-layer="2393" from-port="2" to-layer="2398" to-port="0" />
+		<edge from-layer="2394" from-port="0" to-layer="2398" to-port="1" />
+		<edge from-layer="2395" from-port="0" to-layer="2398" to-port="2" />
+		<edge from-layer="2396" from-port="0" to-layer="2398" to-port="3" />
+		<edge from-layer="2397" from-port="0" to-layer="2398" to-port="4" />
+		<edge from-layer="2398" from-port="5" to-layer="2403" to-port="0" />
+		<edge from-layer="2399" from-port="0" to-layer="2400" to-port="0" />
+		<edge from-layer="2400" from-port="1" to-layer="2402" to-port="0" />
+		<edge from-layer="2401" from-port="0" to-layer="2402" to-port="1" />
+		<edge from-layer="2402" from-port="2" to-layer="2403" to-port="1" />
+		<edge from-layer="2403" from-port="2" to-layer="2405" to-port="0" />
+		<edge from-layer="2404" from-port="0" to-layer="2405" to-port="1" />
+		<edge from-layer="2405" from-port="2" to-layer="2410" to-port="0" />
+		<edge from-layer="2406" from-port="0" to-layer="2410" to-port="1" />
+		<edge from-layer="2407" from-port="0" to-layer="2410" to-port="2" />
+		<edge from-layer="2408" from-port="0" to-layer="2410" to-port="3" />
+		<edge from-layer="2409" from-port="0" to-layer="2410" to-port="4" />
+		<edge from-layer="2410" from-port="5" to-layer="2413" to-port="0" />
+		<edge from-layer="2411" from-port="0" to-layer="2413" to-port="1" />
+		<edge from-layer="2412" from-port="0" to-layer="2413" to-port="2" />
+		<edge from-layer="2413" from-port="3" to-layer="2418" to-port="0" />
+		<edge from-layer="2414" from-port="0" to-layer="2418" to-port="1" />
+		<edge from-layer="2415" from-port="0" to-layer="2418" to-port="2" />
+		<edge from-layer="2416" from-port="0" to-layer="2418" to-port="3" />
+		<edge from-layer="2417" from-port="0" to-layer="2418" to-port="4" />
+		<edge from-layer="2418" from-port="5" to-layer="2419" to-port="1" />
+		<edge from-layer="2419" from-port="2" to-layer="2424" to-port="0" />
+		<edge from-layer="2420" from-port="0" to-layer="2424" to-port="1" />
+		<edge from-layer="2421" from-port="0" to-layer="2424" to-port="2" />
+		<edge from-layer="2422" from-port="0" to-layer="2424" to-port="3" />
+		<edge from-layer="2423" from-port="0" to-layer="2424" to-port="4" />
+		<edge from-layer="2424" from-port="5" to-layer="2597" to-port="0" />
+		<edge from-layer="2425" from-port="2" to-layer="2430" to-port="0" />
+		<edge from-layer="2426" from-port="0" to-layer="2427" to-port="0" />
+		<edge from-layer="2427" from-port="1" to-layer="2429" to-port="0" />
+		<edge from-layer="2428" from-port="0" to-layer="2429" to-port="1" />
+		<edge from-layer="2429" from-port="2" to-layer="2430" to-port="1" />
+		<edge from-layer="2430" from-port="2" to-layer="2432" to-port="0" />
+		<edge from-layer="2431" from-port="0" to-layer="2432" to-port="1" />
+		<edge from-layer="2432" from-port="2" to-layer="2437" to-port="0" />
+		<edge from-layer="2433" from-port="0" to-layer="2437" to-port="1" />
+		<edge from-layer="2434" from-port="0" to-layer="2437" to-port="2" />
+		<edge from-layer="2435" from-port="0" to-layer="2437" to-port="3" />
+		<edge from-layer="2436" from-port="0" to-layer="2437" to-port="4" />
+		<edge from-layer="2437" from-port="5" to-layer="2498" to-port="0" />
+		<edge from-layer="2437" from-port="5" to-layer="2444" to-port="0" />
+		<edge from-layer="2437" from-port="5" to-layer="2439" to-port="0" />
+		<edge from-layer="2438" from-port="0" to-layer="2439" to-port="1" />
+		<edge from-layer="2439" from-port="2" to-layer="2455" to-port="0" />
+		<edge from-layer="2440" from-port="0" to-layer="2441" to-port="0" />
+		<edge from-layer="2441" from-port="1" to-layer="2443" to-port="0" />
 		<edge from-layer="2442" from-port="0" to-layer="2443" to-port="1" />
-		<edge from-layer="2443" from-port="2" to-layer="2459" to-port="0" />
-		<edge from-layer="2444" from-port="0" to-layer="2445" to-port="0" />
-		<edge from-layer="2445" from-port="1" to-layer="2447" to-port="0" />
-		<edge from-layer="2446" from-port="0" to-layer="2447" to-port="1" />
-		<edge from-layer="2447" from-port="2" to-layer="2448" to-port="1" />
-		<edge from-layer="2448" from-port="2" to-layer="2450" to-port="0" />
-		<edge from-layer="2449" from-port="0" to-layer="2450" to-port="1" />
-		<edge from-layer="2450" from-port="2" to-layer="2452" to-port="0" />
-		<edge from-layer="2451" from-port="0" to-layer="2452" to-port="1" />
-		<edge from-layer="2452" from-port="2" to-layer="2453" to-port="0" />
-		<edge from-layer="2453" from-port="1" to-layer="2458" to-port="0" />
-		<edge from-layer="2454" from-port="0" to-layer="2458" to-port="1" />
-		<edge from-layer="2455" from-port="0" to-layer="2458" to-port="2" />
-		<edge from-layer="2456" from-port="0" to-layer="2458" to-port="3" />
-		<edge from-layer="2457" from-port="0" to-layer="2458" to-port="4" />
-		<edge from-layer="2458" from-port="5" to-layer="2459" to-port="1" />
-		<edge from-layer="2459" from-port="2" to-layer="2464" to-port="0" />
-		<edge from-layer="2460" from-port="0" to-layer="2464" to-port="1" />
-		<edge from-layer="2461" from-port="0" to-layer="2464" to-port="2" />
-		<edge from-layer="2462" from-port="0" to-layer="2464" to-port="3" />
-		<edge from-layer="2463" from-port="0" to-layer="2464" to-port="4" />
-		<edge from-layer="2464" from-port="5" to-layer="2465" to-port="0" />
-		<edge from-layer="2465" from-port="2" to-layer="2470" to-port="0" />
-		<edge from-layer="2466" from-port="0" to-layer="2467" to-port="0" />
-		<edge from-layer="2467" from-port="1" to-layer="2469" to-port="0" />
-		<edge from-layer="2468" from-port="0" to-layer="2469" to-port="1" />
-		<edge from-layer="2469" from-port="2" to-layer="2470" to-port="1" />
-		<edge from-layer="2470" from-port="2" to-layer="2472" to-port="0" />
-		<edge from-layer="2471" from-port="0" to-layer="2472" to-port="1" />
-		<edge from-layer="2472" from-port="2" to-layer="2477" to-port="0" />
-		<edge from-layer="2473" from-port="0" to-layer="2477" to-port="1" />
-		<edge from-layer="2474" from-port="0" to-layer="2477" to-port="2" />
-		<edge from-layer="2475" from-port="0" to-layer="2477" to-port="3" />
-		<edge from-layer="2476" from-port="0" to-layer="2477" to-port="4" />
-		<edge from-layer="2477" from-port="5" to-layer="2479" to-port="0" />
+		<edge from-layer="2443" from-port="2" to-layer="2444" to-port="1" />
+		<edge from-layer="2444" from-port="2" to-layer="2446" to-port="0" />
+		<edge from-layer="2445" from-port="0" to-layer="2446" to-port="1" />
+		<edge from-layer="2446" from-port="2" to-layer="2448" to-port="0" />
+		<edge from-layer="2447" from-port="0" to-layer="2448" to-port="1" />
+		<edge from-layer="2448" from-port="2" to-layer="2449" to-port="0" />
+		<edge from-layer="2449" from-port="1" to-layer="2454" to-port="0" />
+		<edge from-layer="2450" from-port="0" to-layer="2454" to-port="1" />
+		<edge from-layer="2451" from-port="0" to-layer="2454" to-port="2" />
+		<edge from-layer="2452" from-port="0" to-layer="2454" to-port="3" />
+		<edge from-layer="2453" from-port="0" to-layer="2454" to-port="4" />
+		<edge from-layer="2454" from-port="5" to-layer="2455" to-port="1" />
+		<edge from-layer="2455" from-port="2" to-layer="2460" to-port="0" />
+		<edge from-layer="2456" from-port="0" to-layer="2460" to-port="1" />
+		<edge from-layer="2457" from-port="0" to-layer="2460" to-port="2" />
+		<edge from-layer="2458" from-port="0" to-layer="2460" to-port="3" />
+		<edge from-layer="2459" from-port="0" to-layer="2460" to-port="4" />
+		<edge from-layer="2460" from-port="5" to-layer="2461" to-port="0" />
+		<edge from-layer="2461" from-port="2" to-layer="2466" to-port="0" />
+		<edge from-layer="2462" from-port="0" to-layer="2463" to-port="0" />
+		<edge from-layer="2463" from-port="1" to-layer="2465" to-port="0" />
+		<edge from-layer="2464" from-port="0" to-layer="2465" to-port="1" />
+		<edge from-layer="2465" from-port="2" to-layer="2466" to-port="1" />
+		<edge from-layer="2466" from-port="2" to-layer="2468" to-port="0" />
+		<edge from-layer="2467" from-port="0" to-layer="2468" to-port="1" />
+		<edge from-layer="2468" from-port="2" to-layer="2473" to-port="0" />
+		<edge from-layer="2469" from-port="0" to-layer="2473" to-port="1" />
+		<edge from-layer="2470" from-port="0" to-layer="2473" to-port="2" />
+		<edge from-layer="2471" from-port="0" to-layer="2473" to-port="3" />
+		<edge from-layer="2472" from-port="0" to-layer="2473" to-port="4" />
+		<edge from-layer="2473" from-port="5" to-layer="2475" to-port="0" />
+		<edge from-layer="2474" from-port="0" to-layer="2475" to-port="1" />
+		<edge from-layer="2475" from-port="2" to-layer="2477" to-port="0" />
+		<edge from-layer="2476" from-port="0" to-layer="2477" to-port="1" />
+		<edge from-layer="2477" from-port="2" to-layer="2479" to-port="0" />
 		<edge from-layer="2478" from-port="0" to-layer="2479" to-port="1" />
-		<edge from-layer="2479" from-port="2" to-layer="2481" to-port="0" />
-		<edge from-layer="2480" from-port="0" to-layer="2481" to-port="1" />
-		<edge from-layer="2481" from-port="2" to-layer="2483" to-port="0" />
-		<edge from-layer="2482" from-port="0" to-layer="2483" to-port="1" />
-		<edge from-layer="2483" from-port="2" to-layer="2484" to-port="0" />
-		<edge from-layer="2484" from-port="1" to-layer="2489" to-port="0" />
-		<edge from-layer="2485" from-port="0" to-layer="2489" to-port="1" />
-		<edge from-layer="2486" from-port="0" to-layer="2489" to-port="2" />
-		<edge from-layer="2487" from-port="0" to-layer="2489" to-port="3" />
-		<edge from-layer="2488" from-port="0" to-layer="2489" to-port="4" />
-		<edge from-layer="2489" from-port="5" to-layer="2494" to-port="0" />
-		<edge from-layer="2490" from-port="0" to-layer="2491" to-port="0" />
-		<edge from-layer="2491" from-port="1" to-layer="2493" to-port="0" />
-		<edge from-layer="2492" from-port="0" to-layer="2493" to-port="1" />
-		<edge from-layer="2493" from-port="2" to-layer="2494" to-port="1" />
-		<edge from-layer="2494" from-port="2" to-layer="2496" to-port="0" />
-		<edge from-layer="2495" from-port="0" to-layer="2496" to-port="1" />
-		<edge from-layer="2496" from-port="2" to-layer="2501" to-port="0" />
-		<edge from-layer="2497" from-port="0" to-layer="2501" to-port="1" />
-		<edge from-layer="2498" from-port="0" to-layer="2501" to-port="2" />
-		<edge from-layer="2499" from-port="0" to-layer="2501" to-port="3" />
-		<edge from-layer="2500" from-port="0" to-layer="2501" to-port="4" />
-		<edge from-layer="2501" from-port="5" to-layer="2502" to-port="1" />
-		<edge from-layer="2502" from-port="2" to-layer="2507" to-port="0" />
-		<edge from-layer="2503" from-port="0" to-layer="2507" to-port="1" />
-		<edge from-layer="2504" from-port="0" to-layer="2507" to-port="2" />
-		<edge from-layer="2505" from-port="0" to-layer="2507" to-port="3" />
-		<edge from-layer="2506" from-port="0" to-layer="2507" to-port="4" />
-		<edge from-layer="2507" from-port="5" to-layer="2512" to-port="0" />
-		<edge from-layer="2507" from-port="5" to-layer="2537" to-port="0" />
-		<edge from-layer="2508" from-port="0" to-layer="2509" to-port="0" />
-		<edge from-layer="2509" from-port="1" to-layer="2511" to-port="0" />
-		<edge from-layer="2510" from-port="0" to-layer="2511" to-port="1" />
-		<edge from-layer="2511" from-port="2" to-layer="2512" to-port="1" />
+		<edge from-layer="2479" from-port="2" to-layer="2480" to-port="0" />
+		<edge from-layer="2480" from-port="1" to-layer="2485" to-port="0" />
+		<edge from-layer="2481" from-port="0" to-layer="2485" to-port="1" />
+		<edge from-layer="2482" from-port="0" to-layer="2485" to-port="2" />
+		<edge from-layer="2483" from-port="0" to-layer="2485" to-port="3" />
+		<edge from-layer="2484" from-port="0" to-layer="2485" to-port="4" />
+		<edge from-layer="2485" from-port="5" to-layer="2490" to-port="0" />
+		<edge from-layer="2486" from-port="0" to-layer="2487" to-port="0" />
+		<edge from-layer="2487" from-port="1" to-layer="2489" to-port="0" />
+		<edge from-layer="2488" from-port="0" to-layer="2489" to-port="1" />
+		<edge from-layer="2489" from-port="2" to-layer="2490" to-port="1" />
+		<edge from-layer="2490" from-port="2" to-layer="2492" to-port="0" />
+		<edge from-layer="2491" from-port="0" to-layer="2492" to-port="1" />
+		<edge from-layer="2492" from-port="2" to-layer="2497" to-port="0" />
+		<edge from-layer="2493" from-port="0" to-layer="2497" to-port="1" />
+		<edge from-layer="2494" from-port="0" to-layer="2497" to-port="2" />
+		<edge from-layer="2495" from-port="0" to-layer="2497" to-port="3" />
+		<edge from-layer="2496" from-port="0" to-layer="2497" to-port="4" />
+		<edge from-layer="2497" from-port="5" to-layer="2498" to-port="1" />
+		<edge from-layer="2498" from-port="2" to-layer="2503" to-port="0" />
+		<edge from-layer="2499" from-port="0" to-layer="2503" to-port="1" />
+		<edge from-layer="2500" from-port="0" to-layer="2503" to-port="2" />
+		<edge from-layer="2501" from-port="0" to-layer="2503" to-port="3" />
+		<edge from-layer="2502" from-port="0" to-layer="2503" to-port="4" />
+		<edge from-layer="2503" from-port="5" to-layer="2508" to-port="0" />
+		<edge from-layer="2503" from-port="5" to-layer="2533" to-port="0" />
+		<edge from-layer="2504" from-port="0" to-layer="2505" to-port="0" />
+		<edge from-layer="2505" from-port="1" to-layer="2507" to-port="0" />
+		<edge from-layer="2506" from-port="0" to-layer="2507" to-port="1" />
+		<edge from-layer="2507" from-port="2" to-layer="2508" to-port="1" />
+		<edge from-layer="2508" from-port="2" to-layer="2510" to-port="0" />
+		<edge from-layer="2509" from-port="0" to-layer="2510" to-port="1" />
+		<edge from-layer="2510" from-port="2" to-layer="2512" to-port="0" />
+		<edge from-layer="2511" from-port="0" to-layer="2512" to-port="1" />
 		<edge from-layer="2512" from-port="2" to-layer="2514" to-port="0" />
 		<edge from-layer="2513" from-port="0" to-layer="2514" to-port="1" />
-		<edge from-layer="2514" from-port="2" to-layer="2516" to-port="0" />
-		<edge from-layer="2515" from-port="0" to-layer="2516" to-port="1" />
-		<edge from-layer="2516" from-port="2" to-layer="2518" to-port="0" />
-		<edge from-layer="2517" from-port="0" to-layer="2518" to-port="1" />
-		<edge from-layer="2518" from-port="2" to-layer="2519" to-port="0" />
-		<edge from-layer="2519" from-port="1" to-layer="2524" to-port="0" />
-		<edge from-layer="2520" from-port="0" to-layer="2524" to-port="1" />
-		<edge from-layer="2521" from-port="0" to-layer="2524" to-port="2" />
-		<edge from-layer="2522" from-port="0" to-layer="2524" to-port="3" />
-		<edge from-layer="2523" from-port="0" to-layer="2524" to-port="4" />
-		<edge from-layer="2524" from-port="5" to-layer="2529" to-port="0" />
-		<edge from-layer="2525" from-port="0" to-layer="2526" to-port="0" />
-		<edge from-layer="2526" from-port="1" to-layer="2528" to-port="0" />
-		<edge from-layer="2527" from-port="0" to-layer="2528" to-port="1" />
-		<edge from-layer="2528" from-port="2" to-layer="2529" to-port="1" />
-		<edge from-layer="2529" from-port="2" to-layer="2531" to-port="0" />
-		<edge from-layer="2530" from-port="0" to-layer="2531" to-port="1" />
-		<edge from-layer="2531" from-port="2" to-layer="2536" to-port="0" />
-		<edge from-layer="2532" from-port="0" to-layer="2536" to-port="1" />
-		<edge from-layer="2533" from-port="0" to-layer="2536" to-port="2" />
-		<edge from-layer="2534" from-port="0" to-layer="2536" to-port="3" />
-		<edge from-layer="2535" from-port="0" to-layer="2536" to-port="4" />
-		<edge from-layer="2536" from-port="5" to-layer="2537" to-port="1" />
-		<edge from-layer="2537" from-port="2" to-layer="2542" to-port="0" />
-		<edge from-layer="2538" from-port="0" to-layer="2542" to-port="1" />
-		<edge from-layer="2539" from-port="0" to-layer="2542" to-port="2" />
-		<edge from-layer="2540" from-port="0" to-layer="2542" to-port="3" />
-		<edge from-layer="2541" from-port="0" to-layer="2542" to-port="4" />
-		<edge from-layer="2542" from-port="5" to-layer="2544" to-port="0" />
-		<edge from-layer="2542" from-port="5" to-layer="2550" to-port="0" />
-		<edge from-layer="2543" from-port="0" to-layer="2544" to-port="1" />
-		<edge from-layer="2544" from-port="2" to-layer="2549" to-port="0" />
-		<edge from-layer="2545" from-port="0" to-layer="2549" to-port="1" />
-		<edge from-layer="2546" from-port="0" to-layer="2549" to-port="2" />
-		<edge from-layer="2547" from-port="0" to-layer="2549" to-port="3" />
-		<edge from-layer="2548" from-port="0" to-layer="2549" to-port="4" />
-		<edge from-layer="2549" from-port="5" to-layer="2550" to-port="1" />
-		<edge from-layer="2550" from-port="2" to-layer="2555" to-port="0" />
-		<edge from-layer="2551" from-port="0" to-layer="2555" to-port="1" />
-		<edge from-layer="2552" from-port="0" to-layer="2555" to-port="2" />
-		<edge from-layer="2553" from-port="0" to-layer="2555" to-port="3" />
-		<edge from-layer="2554" from-port="0" to-layer="2555" to-port="4" />
-		<edge from-layer="2555" from-port="5" to-layer="2579" to-port="0" />
-		<edge from-layer="2555" from-port="5" to-layer="2557" to-port="1" />
-		<edge from-layer="2555" from-port="5" to-layer="2557" to-port="0" />
-		<edge from-layer="2556" from-port="0" to-layer="2573" to-port="0" />
-		<edge from-layer="2557" from-port="2" to-layer="2562" to-port="0" />
-		<edge from-layer="2558" from-port="0" to-layer="2562" to-port="1" />
-		<edge from-layer="2559" from-port="0" to-layer="2562" to-port="2" />
-		<edge from-layer="2560" from-port="0" to-layer="2562" to-port="3" />
-		<edge from-layer="2561" from-port="0" to-layer="2562" to-port="4" />
-		<edge from-layer="2562" from-port="5" to-layer="2564" to-port="0" />
-		<edge from-layer="2563" from-port="0" to-layer="2564" to-port="1" />
-		<edge from-layer="2564" from-port="2" to-layer="2566" to-port="0" />
-		<edge from-layer="2565" from-port="0" to-layer="2566" to-port="1" />
-		<edge from-layer="2566" from-port="2" to-layer="2571" to-port="0" />
-		<edge from-layer="2567" from-port="0" to-layer="2571" to-port="1" />
-		<edge from-layer="2568" from-port="0" to-layer="2571" to-port="2" />
-		<edge from-layer="2569" from-port="0" to-layer="2571" to-port="3" />
-		<edge from-layer="2570" from-port="0" to-layer="2571" to-port="4" />
-		<edge from-layer="2571" from-port="5" to-layer="2572" to-port="0" />
-		<edge from-layer="2572" from-port="1" to-layer="2573" to-port="1" />
-		<edge from-layer="2573" from-port="2" to-layer="2578" to-port="0" />
-		<edge from-layer="2574" from-port="0" to-layer="2578" to-port="1" />
-		<edge from-layer="2575" from-port="0" to-layer="2578" to-port="2" />
-		<edge from-layer="2576" from-port="0" to-layer="2578" to-port="3" />
-		<edge from-layer="2577" from-port="0" to-layer="2578" to-port="4" />
-		<edge from-layer="2578" from-port="5" to-layer="2579" to-port="1" />
-		<edge from-layer="2579" from-port="2" to-layer="2581" to-port="0" />
-		<edge from-layer="2580" from-port="0" to-layer="2581" to-port="1" />
-		<edge from-layer="2581" from-port="2" to-layer="2583" to-port="0" />
-		<edge from-layer="2582" from-port="0" to-layer="2583" to-port="1" />
-		<edge from-layer="2583" from-port="2" to-layer="2588" to-port="0" />
-		<edge from-layer="2584" from-port="0" to-layer="2588" to-port="1" />
-		<edge from-layer="2585" from-port="0" to-layer="2588" to-port="2" />
-		<edge from-layer="2586" from-port="0" to-layer="2588" to-port="3" />
-		<edge from-layer="2587" from-port="0" to-layer="2588" to-port="4" />
-		<edge from-layer="2588" from-port="5" to-layer="2593" to-port="0" />
-		<edge from-layer="2589" from-port="0" to-layer="2590" to-port="0" />
-		<edge from-layer="2590" from-port="1" to-layer="2592" to-port="0" />
-		<edge from-layer="2591" from-port="0" to-layer="2592" to-port="1" />
-		<edge from-layer="2592" from-port="2" to-layer="2593" to-port="1" />
-		<edge from-layer="2593" from-port="2" to-layer="2595" to-port="0" />
-		<edge from-layer="2594" from-port="0" to-layer="2595" to-port="1" />
-		<edge from-layer="2595" from-port="2" to-layer="2600" to-port="0" />
-		<edge from-layer="2596" from-port="0" to-layer="2600" to-port="1" />
-		<edge from-layer="2597" from-port="0" to-layer="2600" to-port="2" />
-		<edge from-layer="2598" from-port="0" to-layer="2600" to-port="3" />
-		<edge from-layer="2599" from-port="0" to-layer="2600" to-port="4" />
-		<edge from-layer="2600" from-port="5" to-layer="2601" to-port="1" />
-		<edge from-layer="2601" from-port="2" to-layer="2603" to-port="0" />
-		<edge from-layer="2602" from-port="0" to-layer="2603" to-port="1" />
-		<edge from-layer="2603" from-port="2" to-layer="2605" to-port="0" />
-		<edge from-layer="2604" from-port="0" to-layer="2605" to-port="1" />
-		<edge from-layer="2605" from-port="2" to-layer="2606" to-port="0" />
-		<edge from-layer="2606" from-port="1" to-layer="2611" to-port="0" />
-		<edge from-layer="2607" from-port="0" to-layer="2611" to-port="1" />
-		<edge from-layer="2608" from-port="0" to-layer="2611" to-port="2" />
-		<edge from-layer="2609" from-port="0" to-layer="2611" to-port="3" />
-		<edge from-layer="2610" from-port="0" to-layer="2611" to-port="4" />
-		<edge from-layer="2611" from-port="5" to-layer="2614" to-port="0" />
-		<edge from-layer="2612" from-port="0" to-layer="2614" to-port="1" />
-		<edge from-layer="2613" from-port="0" to-layer="2614" to-port="2" />
-		<edge from-layer="2614" from-port="3" to-layer="2619" to-port="0" />
-		<edge from-layer="2615" from-port="0" to-layer="2619" to-port="1" />
-		<edge from-layer="2616" from-port="0" to-layer="2619" to-port="2" />
-		<edge from-layer="2617" from-port="0" to-layer="2619" to-port="3" />
-		<edge from-layer="2618" from-port="0" to-layer="2619" to-port="4" />
-		<edge from-layer="2619" from-port="5" to-layer="2624" to-port="0" />
-		<edge from-layer="2620" from-port="0" to-layer="2621" to-port="0" />
-		<edge from-layer="2621" from-port="1" to-layer="2623" to-port="0" />
-		<edge from-layer="2622" from-port="0" to-layer="2623" to-port="1" />
-		<edge from-layer="2623" from-port="2" to-layer="2624" to-port="1" />
-		<edge from-layer="2624" from-port="2" to-layer="2626" to-port="0" />
-		<edge from-layer="2625" from-port="0" to-layer="2626" to-port="1" />
-		<edge from-layer="2626" from-port="2" to-layer="2627" to-port="0" />
-		<edge from-layer="2627" from-port="1" to-layer="2632" to-port="0" />
-		<edge from-layer="2628" from-port="0" to-layer="2632" to-port="1" />
-		<edge from-layer="2629" from-port="0" to-layer="2632" to-port="2" />
-		<edge from-layer="2630" from-port="0" to-layer="2632" to-port="3" />
-		<edge from-layer="2631" from-port="0" to-layer="2632" to-port="4" />
-		<edge from-layer="2632" from-port="5" to-layer="2637" to-port="0" />
-		<edge from-layer="2633" from-port="0" to-layer="2634" to-port="0" />
-		<edge from-layer="2634" from-port="1" to-layer="2636" to-port="0" />
-		<edge from-layer="2635" from-port="0" to-layer="2636" to-port="1" />
-		<edge from-layer="2636" from-port="2" to-layer="2637" to-port="1" />
-		<edge from-layer="2637" from-port="2" to-layer="2639" to-port="0" />
-		<edge from-layer="2638" from-port="0" to-layer="2639" to-port="1" />
-		<edge from-layer="2639" from-port="2" to-layer="2644" to-port="0" />
-		<edge from-layer="2640" from-port="0" to-layer="2644" to-port="1" />
-		<edge from-layer="2641" from-port="0" to-layer="2644" to-port="2" />
-		<edge from-layer="2642" from-port="0" to-layer="2644" to-port="3" />
-		<edge from-layer="2643" from-port="0" to-layer="2644" to-port="4" />
-		<edge from-layer="2644" from-port="5" to-layer="2647" to-port="0" />
-		<edge from-layer="2645" from-port="0" to-layer="2647" to-port="1" />
-		<edge from-layer="2645" from-port="0" to-layer="2647" to-port="2" />
-		<edge from-layer="2646" from-port="0" to-layer="2647" to-port="3" />
-		<edge from-layer="2647" from-port="4" to-layer="2652" to-port="0" />
-		<edge from-layer="2648" from-port="0" to-layer="2649" to-port="0" />
-		<edge from-layer="2649" from-port="1" to-layer="2651" to-port="0" />
-		<edge from-layer="2650" from-port="0" to-layer="2651" to-port="1" />
-		<edge from-layer="2651" from-port="2" to-layer="2652" to-port="1" />
-		<edge from-layer="2652" from-port="2" to-layer="2660" to-port="0" />
-		<edge from-layer="2652" from-port="2" to-layer="2665" to-port="0" />
-		<edge from-layer="2653" from-port="1" to-layer="2656" to-port="0" />
-		<edge from-layer="2654" from-port="0" to-layer="2656" to-port="1" />
-		<edge from-layer="2655" from-port="0" to-layer="2656" to-port="2" />
-		<edge from-layer="2656" from-port="3" to-layer="2657" to-port="0" />
-		<edge from-layer="2657" from-port="1" to-layer="2664" to-port="0" />
-		<edge from-layer="2657" from-port="1" to-layer="2678" to-port="0" />
-		<edge from-layer="2658" from-port="0" to-layer="2664" to-port="1" />
-		<edge from-layer="2658" from-port="0" to-layer="2678" to-port="1" />
-		<edge from-layer="2659" from-port="0" to-layer="2664" to-port="2" />
-		<edge from-layer="2659" from-port="0" to-layer="2664" to-port="3" />
-		<edge from-layer="2660" from-port="1" to-layer="2663" to-port="0" />
-		<edge from-layer="2660" from-port="1" to-layer="2675" to-port="0" />
-		<edge from-layer="2660" from-port="1" to-layer="2670" to-port="0" />
-		<edge from-layer="2661" from-port="0" to-layer="2663" to-port="1" />
-		<edge from-layer="2662" from-port="0" to-layer="2663" to-port="2" />
-		<edge from-layer="2663" from-port="3" to-layer="2664" to-port="4" />
-		<edge from-layer="2664" from-port="5" to-layer="2665" to-port="1" />
-		<edge from-layer="2665" from-port="2" to-layer="2667" to-port="0" />
-		<edge from-layer="2666" from-port="0" to-layer="2667" to-port="1" />
-		<edge from-layer="2667" from-port="2" to-layer="2679" to-port="0" />
-		<edge from-layer="2668" from-port="0" to-layer="2670" to-port="1" />
-		<edge from-layer="2669" from-port="0" to-layer="2670" to-port="2" />
-		<edge from-layer="2670" from-port="3" to-layer="2672" to-port="0" />
-		<edge from-layer="2671" from-port="0" to-layer="2672" to-port="1" />
-		<edge from-layer="2672" from-port="2" to-layer="2678" to-port="2" />
-		<edge from-layer="2673" from-port="0" to-layer="2675" to-port="1" />
-		<edge from-layer="2674" from-port="0" to-layer="2675" to-port="2" />
-		<edge from-layer="2675" from-port="3" to-layer="2677" to-port="0" />
-		<edge from-layer="2676" from-port="0" to-layer="2677" to-port="1" />
-		<edge from-layer="2677" from-port="2" to-layer="2678" to-port="3" />
-		<edge from-layer="2678" from-port="4" to-layer="2679" to-port="1" />
-		<edge from-layer="2679" from-port="2" to-layer="2687" to-port="0" />
-		<edge from-layer="2680" from-port="0" to-layer="2687" to-port="1" />
-		<edge from-layer="2681" from-port="1" to-layer="2684" to-port="0" />
-		<edge from-layer="2682" from-port="0" to-layer="2684" to-port="1" />
-		<edge from-layer="2683" from-port="0" to-layer="2684" to-port="2" />
-		<edge from-layer="2684" from-port="3" to-layer="2687" to-port="2" />
-		<edge from-layer="2685" from-port="0" to-layer="2687" to-port="3" />
-		<edge from-layer="2686" from-port="0" to-layer="2687" to-port="4" />
-		<edge from-layer="2687" from-port="5" to-layer="2688" to-port="0" />
-		<edge from-layer="2688" from-port="1" to-layer="2691" to-port="0" />
-		<edge from-layer="2689" from-port="0" to-layer="2691" to-port="1" />
-		<edge from-layer="2690" from-port="0" to-layer="2691" to-port="2" />
-		<edge from-layer="2691" from-port="3" to-layer="2692" to-port="0" />
+		<edge from-layer="2514" from-port="2" to-layer="2515" to-port="0" />
+		<edge from-layer="2515" from-port="1" to-layer="2520" to-port="0" />
+		<edge from-layer="2516" from-port="0" to-layer="2520" to-port="1" />
+		<edge from-layer="2517" from-port="0" to-layer="2520" to-port="2" />
+		<edge from-layer="2518" from-port="0" to-layer="2520" to-port="3" />
+		<edge from-layer="2519" from-port="0" to-layer="2520" to-port="4" />
+		<edge from-layer="2520" from-port="5" to-layer="2525" to-port="0" />
+		<edge from-layer="2521" from-port="0" to-layer="2522" to-port="0" />
+		<edge from-layer="2522" from-port="1" to-layer="2524" to-port="0" />
+		<edge from-layer="2523" from-port="0" to-layer="2524" to-port="1" />
+		<edge from-layer="2524" from-port="2" to-layer="2525" to-port="1" />
+		<edge from-layer="2525" from-port="2" to-layer="2527" to-port="0" />
+		<edge from-layer="2526" from-port="0" to-layer="2527" to-port="1" />
+		<edge from-layer="2527" from-port="2" to-layer="2532" to-port="0" />
+		<edge from-layer="2528" from-port="0" to-layer="2532" to-port="1" />
+		<edge from-layer="2529" from-port="0" to-layer="2532" to-port="2" />
+		<edge from-layer="2530" from-port="0" to-layer="2532" to-port="3" />
+		<edge from-layer="2531" from-port="0" to-layer="2532" to-port="4" />
+		<edge from-layer="2532" from-port="5" to-layer="2533" to-port="1" />
+		<edge from-layer="2533" from-port="2" to-layer="2538" to-port="0" />
+		<edge from-layer="2534" from-port="0" to-layer="2538" to-port="1" />
+		<edge from-layer="2535" from-port="0" to-layer="2538" to-port="2" />
+		<edge from-layer="2536" from-port="0" to-layer="2538" to-port="3" />
+		<edge from-layer="2537" from-port="0" to-layer="2538" to-port="4" />
+		<edge from-layer="2538" from-port="5" to-layer="2540" to-port="0" />
+		<edge from-layer="2538" from-port="5" to-layer="2546" to-port="0" />
+		<edge from-layer="2539" from-port="0" to-layer="2540" to-port="1" />
+		<edge from-layer="2540" from-port="2" to-layer="2545" to-port="0" />
+		<edge from-layer="2541" from-port="0" to-layer="2545" to-port="1" />
+		<edge from-layer="2542" from-port="0" to-layer="2545" to-port="2" />
+		<edge from-layer="2543" from-port="0" to-layer="2545" to-port="3" />
+		<edge from-layer="2544" from-port="0" to-layer="2545" to-port="4" />
+		<edge from-layer="2545" from-port="5" to-layer="2546" to-port="1" />
+		<edge from-layer="2546" from-port="2" to-layer="2551" to-port="0" />
+		<edge from-layer="2547" from-port="0" to-layer="2551" to-port="1" />
+		<edge from-layer="2548" from-port="0" to-layer="2551" to-port="2" />
+		<edge from-layer="2549" from-port="0" to-layer="2551" to-port="3" />
+		<edge from-layer="2550" from-port="0" to-layer="2551" to-port="4" />
+		<edge from-layer="2551" from-port="5" to-layer="2575" to-port="0" />
+		<edge from-layer="2551" from-port="5" to-layer="2553" to-port="1" />
+		<edge from-layer="2551" from-port="5" to-layer="2553" to-port="0" />
+		<edge from-layer="2552" from-port="0" to-layer="2569" to-port="0" />
+		<edge from-layer="2553" from-port="2" to-layer="2558" to-port="0" />
+		<edge from-layer="2554" from-port="0" to-layer="2558" to-port="1" />
+		<edge from-layer="2555" from-port="0" to-layer="2558" to-port="2" />
+		<edge from-layer="2556" from-port="0" to-layer="2558" to-port="3" />
+		<edge from-layer="2557" from-port="0" to-layer="2558" to-port="4" />
+		<edge from-layer="2558" from-port="5" to-layer="2560" to-port="0" />
+		<edge from-layer="2559" from-port="0" to-layer="2560" to-port="1" />
+		<edge from-layer="2560" from-port="2" to-layer="2562" to-port="0" />
+		<edge from-layer="2561" from-port="0" to-layer="2562" to-port="1" />
+		<edge from-layer="2562" from-port="2" to-layer="2567" to-port="0" />
+		<edge from-layer="2563" from-port="0" to-layer="2567" to-port="1" />
+		<edge from-layer="2564" from-port="0" to-layer="2567" to-port="2" />
+		<edge from-layer="2565" from-port="0" to-layer="2567" to-port="3" />
+		<edge from-layer="2566" from-port="0" to-layer="2567" to-port="4" />
+		<edge from-layer="2567" from-port="5" to-layer="2568" to-port="0" />
+		<edge from-layer="2568" from-port="1" to-layer="2569" to-port="1" />
+		<edge from-layer="2569" from-port="2" to-layer="2574" to-port="0" />
+		<edge from-layer="2570" from-port="0" to-layer="2574" to-port="1" />
+		<edge from-layer="2571" from-port="0" to-layer="2574" to-port="2" />
+		<edge from-layer="2572" from-port="0" to-layer="2574" to-port="3" />
+		<edge from-layer="2573" from-port="0" to-layer="2574" to-port="4" />
+		<edge from-layer="2574" from-port="5" to-layer="2575" to-port="1" />
+		<edge from-layer="2575" from-port="2" to-layer="2577" to-port="0" />
+		<edge from-layer="2576" from-port="0" to-layer="2577" to-port="1" />
+		<edge from-layer="2577" from-port="2" to-layer="2579" to-port="0" />
+		<edge from-layer="2578" from-port="0" to-layer="2579" to-port="1" />
+		<edge from-layer="2579" from-port="2" to-layer="2584" to-port="0" />
+		<edge from-layer="2580" from-port="0" to-layer="2584" to-port="1" />
+		<edge from-layer="2581" from-port="0" to-layer="2584" to-port="2" />
+		<edge from-layer="2582" from-port="0" to-layer="2584" to-port="3" />
+		<edge from-layer="2583" from-port="0" to-layer="2584" to-port="4" />
+		<edge from-layer="2584" from-port="5" to-layer="2589" to-port="0" />
+		<edge from-layer="2585" from-port="0" to-layer="2586" to-port="0" />
+		<edge from-layer="2586" from-port="1" to-layer="2588" to-port="0" />
+		<edge from-layer="2587" from-port="0" to-layer="2588" to-port="1" />
+		<edge from-layer="2588" from-port="2" to-layer="2589" to-port="1" />
+		<edge from-layer="2589" from-port="2" to-layer="2591" to-port="0" />
+		<edge from-layer="2590" from-port="0" to-layer="2591" to-port="1" />
+		<edge from-layer="2591" from-port="2" to-layer="2596" to-port="0" />
+		<edge from-layer="2592" from-port="0" to-layer="2596" to-port="1" />
+		<edge from-layer="2593" from-port="0" to-layer="2596" to-port="2" />
+		<edge from-layer="2594" from-port="0" to-layer="2596" to-port="3" />
+		<edge from-layer="2595" from-port="0" to-layer="2596" to-port="4" />
+		<edge from-layer="2596" from-port="5" to-layer="2597" to-port="1" />
+		<edge from-layer="2597" from-port="2" to-layer="2599" to-port="0" />
+		<edge from-layer="2598" from-port="0" to-layer="2599" to-port="1" />
+		<edge from-layer="2599" from-port="2" to-layer="2601" to-port="0" />
+		<edge from-layer="2600" from-port="0" to-layer="2601" to-port="1" />
+		<edge from-layer="2601" from-port="2" to-layer="2602" to-port="0" />
+		<edge from-layer="2602" from-port="1" to-layer="2607" to-port="0" />
+		<edge from-layer="2603" from-port="0" to-layer="2607" to-port="1" />
+		<edge from-layer="2604" from-port="0" to-layer="2607" to-port="2" />
+		<edge from-layer="2605" from-port="0" to-layer="2607" to-port="3" />
+		<edge from-layer="2606" from-port="0" to-layer="2607" to-port="4" />
+		<edge from-layer="2607" from-port="5" to-layer="2610" to-port="0" />
+		<edge from-layer="2608" from-port="0" to-layer="2610" to-port="1" />
+		<edge from-layer="2609" from-port="0" to-layer="2610" to-port="2" />
+		<edge from-layer="2610" from-port="3" to-layer="2615" to-port="0" />
+		<edge from-layer="2611" from-port="0" to-layer="2615" to-port="1" />
+		<edge from-layer="2612" from-port="0" to-layer="2615" to-port="2" />
+		<edge from-layer="2613" from-port="0" to-layer="2615" to-port="3" />
+		<edge from-layer="2614" from-port="0" to-layer="2615" to-port="4" />
+		<edge from-layer="2615" from-port="5" to-layer="2620" to-port="0" />
+		<edge from-layer="2616" from-port="0" to-layer="2617" to-port="0" />
+		<edge from-layer="2617" from-port="1" to-layer="2619" to-port="0" />
+		<edge from-layer="2618" from-port="0" to-layer="2619" to-port="1" />
+		<edge from-layer="2619" from-port="2" to-layer="2620" to-port="1" />
+		<edge from-layer="2620" from-port="2" to-layer="2622" to-port="0" />
+		<edge from-layer="2621" from-port="0" to-layer="2622" to-port="1" />
+		<edge from-layer="2622" from-port="2" to-layer="2623" to-port="0" />
+		<edge from-layer="2623" from-port="1" to-layer="2628" to-port="0" />
+		<edge from-layer="2624" from-port="0" to-layer="2628" to-port="1" />
+		<edge from-layer="2625" from-port="0" to-layer="2628" to-port="2" />
+		<edge from-layer="2626" from-port="0" to-layer="2628" to-port="3" />
+		<edge from-layer="2627" from-port="0" to-layer="2628" to-port="4" />
+		<edge from-layer="2628" from-port="5" to-layer="2633" to-port="0" />
+		<edge from-layer="2629" from-port="0" to-layer="2630" to-port="0" />
+		<edge from-layer="2630" from-port="1" to-layer="2632" to-port="0" />
+		<edge from-layer="2631" from-port="0" to-layer="2632" to-port="1" />
+		<edge from-layer="2632" from-port="2" to-layer="2633" to-port="1" />
+		<edge from-layer="2633" from-port="2" to-layer="2635" to-port="0" />
+		<edge from-layer="2634" from-port="0" to-layer="2635" to-port="1" />
+		<edge from-layer="2635" from-port="2" to-layer="2640" to-port="0" />
+		<edge from-layer="2636" from-port="0" to-layer="2640" to-port="1" />
+		<edge from-layer="2637" from-port="0" to-layer="2640" to-port="2" />
+		<edge from-layer="2638" from-port="0" to-layer="2640" to-port="3" />
+		<edge from-layer="2639" from-port="0" to-layer="2640" to-port="4" />
+		<edge from-layer="2640" from-port="5" to-layer="2643" to-port="0" />
+		<edge from-layer="2641" from-port="0" to-layer="2643" to-port="1" />
+		<edge from-layer="2641" from-port="0" to-layer="2643" to-port="2" />
+		<edge from-layer="2642" from-port="0" to-layer="2643" to-port="3" />
+		<edge from-layer="2643" from-port="4" to-layer="2648" to-port="0" />
+		<edge from-layer="2644" from-port="0" to-layer="2645" to-port="0" />
+		<edge from-layer="2645" from-port="1" to-layer="2647" to-port="0" />
+		<edge from-layer="2646" from-port="0" to-layer="2647" to-port="1" />
+		<edge from-layer="2647" from-port="2" to-layer="2648" to-port="1" />
+		<edge from-layer="2648" from-port="2" to-layer="2656" to-port="0" />
+		<edge from-layer="2648" from-port="2" to-layer="2661" to-port="0" />
+		<edge from-layer="2649" from-port="1" to-layer="2652" to-port="0" />
+		<edge from-layer="2650" from-port="0" to-layer="2652" to-port="1" />
+		<edge from-layer="2651" from-port="0" to-layer="2652" to-port="2" />
+		<edge from-layer="2652" from-port="3" to-layer="2653" to-port="0" />
+		<edge from-layer="2653" from-port="1" to-layer="2660" to-port="0" />
+		<edge from-layer="2653" from-port="1" to-layer="2674" to-port="0" />
+		<edge from-layer="2654" from-port="0" to-layer="2660" to-port="1" />
+		<edge from-layer="2654" from-port="0" to-layer="2674" to-port="1" />
+		<edge from-layer="2655" from-port="0" to-layer="2660" to-port="2" />
+		<edge from-layer="2655" from-port="0" to-layer="2660" to-port="3" />
+		<edge from-layer="2656" from-port="1" to-layer="2659" to-port="0" />
+		<edge from-layer="2656" from-port="1" to-layer="2671" to-port="0" />
+		<edge from-layer="2656" from-port="1" to-layer="2666" to-port="0" />
+		<edge from-layer="2657" from-port="0" to-layer="2659" to-port="1" />
+		<edge from-layer="2658" from-port="0" to-layer="2659" to-port="2" />
+		<edge from-layer="2659" from-port="3" to-layer="2660" to-port="4" />
+		<edge from-layer="2660" from-port="5" to-layer="2661" to-port="1" />
+		<edge from-layer="2661" from-port="2" to-layer="2663" to-port="0" />
+		<edge from-layer="2662" from-port="0" to-layer="2663" to-port="1" />
+		<edge from-layer="2663" from-port="2" to-layer="2675" to-port="0" />
+		<edge from-layer="2664" from-port="0" to-layer="2666" to-port="1" />
+		<edge from-layer="2665" from-port="0" to-layer="2666" to-port="2" />
+		<edge from-layer="2666" from-port="3" to-layer="2668" to-port="0" />
+		<edge from-layer="2667" from-port="0" to-layer="2668" to-port="1" />
+		<edge from-layer="2668" from-port="2" to-layer="2674" to-port="2" />
+		<edge from-layer="2669" from-port="0" to-layer="2671" to-port="1" />
+		<edge from-layer="2670" from-port="0" to-layer="2671" to-port="2" />
+		<edge from-layer="2671" from-port="3" to-layer="2673" to-port="0" />
+		<edge from-layer="2672" from-port="0" to-layer="2673" to-port="1" />
+		<edge from-layer="2673" from-port="2" to-layer="2674" to-port="3" />
+		<edge from-layer="2674" from-port="4" to-layer="2675" to-port="1" />
+		<edge from-layer="2675" from-port="2" to-layer="2683" to-port="0" />
+		<edge from-layer="2676" from-port="0" to-layer="2683" to-port="1" />
+		<edge from-layer="2677" from-port="1" to-layer="2680" to-port="0" />
+		<edge from-layer="2678" from-port="0" to-layer="2680" to-port="1" />
+		<edge from-layer="2679" from-port="0" to-layer="2680" to-port="2" />
+		<edge from-layer="2680" from-port="3" to-layer="2683" to-port="2" />
+		<edge from-layer="2681" from-port="0" to-layer="2683" to-port="3" />
+		<edge from-layer="2682" from-port="0" to-layer="2683" to-port="4" />
+		<edge from-layer="2683" from-port="5" to-layer="2684" to-port="0" />
+		<edge from-layer="2684" from-port="1" to-layer="2687" to-port="0" />
+		<edge from-layer="2685" from-port="0" to-layer="2687" to-port="1" />
+		<edge from-layer="2686" from-port="0" to-layer="2687" to-port="2" />
+		<edge from-layer="2687" from-port="3" to-layer="2688" to-port="0" />
 	</edges>
 	<rt_info>
 		<info name="OpenVINO Runtime" value="2026.4.1-22982-e213a147257-releases/2026/4" />
@@ -42100,7 +41994,7 @@
 				</ignored_scope>
 				<model_type value="None" />
 				<preset value="mixed" />
-				<subset_size value="58" />
+				<subset_size value="61" />
 				<target_device value="ANY" />
 			</quantization>
 			<version value="3.4.0" />
