@@ -19,7 +19,7 @@ from isomer.runtime.network import load_network
 from isomer.weights import NETWORKS
 
 _STRIDE = 32
-_MEAN, _DEVIATION = np.float32([0.485, 0.456, 0.406]), np.float32([0.229, 0.224, 0.225])
+_MEAN, _DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)
 _MIN_SCORE = 0.5
 
 

@@ -64,7 +64,7 @@ class Tiles:
             )
         )
         values = cv2.split(cv2.remap(grid, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE))
-        return np.array(values, np.float32).swapaxes(1, 2) @ _corner_weights(self.side)
+        return np.asarray(np.array(values, np.float32).swapaxes(1, 2) @ _corner_weights(self.side), np.float32)
 
     def positions(self) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
         """Return the column and the row of each pixel."""

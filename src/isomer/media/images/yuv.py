@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import cv2
 import numpy as np
 from av import VideoFrame
@@ -39,6 +41,7 @@ def to_yuv420(image: Pixels) -> VideoFrame:
 
 def _view(plane: VideoPlane) -> NDArray[np.uint8]:
     """Return the memory of a plane, uint8 [h, w]. Its padding is cleared, because encoders may read it."""
-    rows = np.frombuffer(plane, np.uint8).reshape(-1, plane.line_size)
+    memory: Any = plane  # it is a buffer, which its stub does not say
+    rows: NDArray[np.uint8] = np.frombuffer(memory, np.uint8).reshape(-1, plane.line_size)
     rows[:, plane.width :] = 0
     return rows[: plane.height, : plane.width]
