@@ -1,7 +1,9 @@
 # Trains the default weights further on what people bring: people near the camera, pets at rest, portrait frames.
 #   python -m isomer.recipes.label_clips data/clips data/video/clips   # look at its sheet, and exclude what is wrong
 #   isomer train configs/isomer_efficientnet_lite0_everyday.yaml data.root=data model.init=before.safetensors
-#   python benchmarks/average.py before.safetensors runs/isomer_efficientnet_lite0_everyday/last.safetensors -o mean.safetensors
+#   cp runs/isomer_efficientnet_lite0_everyday/last.safetensors everyday.safetensors
+#   python benchmarks/average.py before.safetensors everyday.safetensors everyday.safetensors --bias=-0.4 --half -o mean.safetensors
+# The new weights count twice. They take more of what joins an object, which the bias offsets.
 output: runs/isomer_efficientnet_lite0_everyday
 log_every: 10
 save_every: 50
