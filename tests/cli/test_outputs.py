@@ -26,7 +26,7 @@ class Terminal(io.StringIO):
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A folder with a short video, in which the commands run."""
-    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (96, 64)), 3), tmp_path / "clip.mp4")
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), tmp_path / "clip.mp4")
     monkeypatch.chdir(tmp_path)
     return tmp_path
 
@@ -46,7 +46,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     ],
 )
 def test_the_output_has_the_name_and_the_format_that_are_given(words: str, output: str, folder: Path) -> None:
-    assert main([*words.split(), "--size", "64", "-q"]) == 0
+    assert main([*words.split(), "--size", "192", "-q"]) == 0
     assert (folder / output).stat().st_size > 0
 
 
@@ -94,7 +94,7 @@ def test_a_name_with_blanks_needs_quotes(words: str, folder: Path, capsys: pytes
 def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
     folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    assert main(["clip.mp4", "--start", "1", "--end", "2", "--size", "64"]) == 0
+    assert main(["clip.mp4", "--start", "1", "--end", "2", "--size", "192"]) == 0
     assert "numbers alone are frame indices; for seconds, write --start 1s --end 2s" in caplog.text
 
 
