@@ -140,10 +140,10 @@ def test_commands_in_the_readme_table_work(command: str, tmp_path: Path, monkeyp
     if {"demo", "--commercial", "car"} & {*words}:  # one runs until it is ended, the others download the detector
         build_parser().parse_args(add_command(words))
         return
-    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (128, 96)), 4), tmp_path / "clip.mp4")
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), tmp_path / "clip.mp4")
     cv2.imwrite(str(tmp_path / "beach.jpg"), np.full((60, 80, 3), 200, np.uint8))
     monkeypatch.chdir(tmp_path)
-    assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "64"])]) == 0
+    assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "192"])]) == 0
 
 
 def test_install_commands_match_the_source_of_isomer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

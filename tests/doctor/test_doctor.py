@@ -225,7 +225,7 @@ def test_missing_codecs_are_reported(monkeypatch: Patch) -> None:
 
 def test_checked_encoders_match_the_output_formats(tmp_path: Path) -> None:
     codecs = {"h264": "H.264", "hevc": "HEVC", "vp9": "VP9", "prores": "ProRes", "webp": "WebP", "gif": "GIF"}
-    outputs = segment_video(self_test._CLIP, tmp_path, formats=list(OUTPUT_FORMATS), device="cpu", size=64).outputs
+    outputs = segment_video(self_test._CLIP, tmp_path, formats=list(OUTPUT_FORMATS), device="cpu", size=192).outputs
     used_codecs = set()
     for path in outputs:
         if path.suffix not in ("", ".zip", ".json", ".xml"):
