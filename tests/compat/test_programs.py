@@ -86,4 +86,4 @@ def test_program_works(program: Path, path: str) -> None:
     if missing := MISSING_EXTRA.search(output):
         pytest.skip(missing[0])
     *_, last_line = ["no output", *filter(str.strip, output.splitlines())]
-    pytest.fail(last_line, pytrace=False)
+    pytest.fail(f"{last_line}\n\n{output[-2000:]}", pytrace=False)
