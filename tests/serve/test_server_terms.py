@@ -21,7 +21,7 @@ def test_a_job_runs_with_the_detector_on_request(start: Start, clip: Path, optio
     assert job["warning"] == f"names={option == 'names'} commercial={option == 'commercial'}"
     assert (job["names"], job["commercial"]) == (option == "names", option == "commercial")
     [listed] = client.get(f"/v1/jobs/{job['id']}/objects").json()["objects"]
-    assert listed.get("name") == (option and "kite")
+    assert listed.get("category") == (option and "kite")
 
 
 def test_a_commercial_server_has_only_commercial_jobs_and_projects(start: Start, clip: Path, tmp_path: Path) -> None:

@@ -68,7 +68,8 @@ class EditedMaps(MapSequence):
         self.edited[position] = encode_image(values)
 
 
-_KEYS = {"id": "number", "best_frame": "clearest"}  # keys in files that are not the names of the fields
+# Keys in files that are not the names of the fields.
+_KEYS = {"id": "number", "best_frame": "clearest", "name": "category"}
 
 
 @dataclass(frozen=True)
@@ -100,9 +101,9 @@ class TrackedObject:
         """Create an object from the result of `to_dict`, also after a conversion to JSON and back."""
         if content["number"] not in range(1, 256):
             raise ValueError('"number" of an object must be 1 to 255')
-        if (name := content.get("name")) is not None and name not in CATEGORY_IDS:
-            raise ValueError('"name" of an object must be one that isomer models detr lists')
-        content = {**content, "name": name}
+        if (name := content.get("category")) is not None and name not in CATEGORY_IDS:
+            raise ValueError('"category" of an object must be one that isomer models detr lists')
+        content = {**content, "category": name}
         values = {field.name: content[_KEYS.get(field.name, field.name)] for field in fields(cls)}
         x, y, width, height = map(float, content["box"])
         spans = tuple((int(first), int(last)) for first, last in content["spans"])

@@ -38,7 +38,7 @@ class ListedObject(BaseModel):
     """An object of a job, as `isomer objects --json` lists it; see docs/objects.md."""
 
     number: int
-    name: str | None = None  # only if the detector has found it
+    category: str | None = None  # its name, if the detector has found it
     frames: int
     start: float
     end: float

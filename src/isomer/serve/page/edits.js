@@ -52,7 +52,7 @@ export class Edits {
     const { frame, remove: [point] } = correction;
     const id = await this.#findObject(frame, point);
     if (id === null) return this.#add(correction); // a speck
-    if (this.objects.find(id)?.name) return this.#choose(id, true);
+    if (this.objects.find(id)?.category) return this.#choose(id, true);
     const step = await this.#add({ frame, add: [point] });
     const ownId = (await this.#findObject(frame, point).catch(() => null)) ?? id;
     if (ownId !== id) return { ...step, ...this.#choose(ownId, true) };

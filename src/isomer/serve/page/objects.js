@@ -35,7 +35,7 @@ export class ObjectList {
     for (const button of this.container.children) button.setAttribute("aria-pressed", !ids.includes(Number(button.dataset.id)));
   }
 
-  #createButton({ number: id, name, thumbnail, spans }, frameCount) {
+  #createButton({ number: id, category: name, thumbnail, spans }, frameCount) {
     const button = document.createElement("button");
     button.dataset.id = id;
     const timeline = document.createElement("span"); // when the object is visible
