@@ -180,19 +180,14 @@ def draw_edges(model: str) -> None:
 
 
 def draw_failures(model: str) -> None:
-    """Show cutouts of scenes that the default quality gets wrong."""
+    """Show the cutout of a scene that the default quality gets wrong."""
     scene = _scene(5)
     width, height = scene.size
     bars = np.tile(np.where(np.arange(width) % 40 < 4, np.uint8(255), np.uint8(0)), (height, 1))
     fence = Layer(np.full((height, width, 3), 225, np.uint8), bars, np.eye(3), parallax=0.3)
-    scenes = {
-        "behind bars": replace(scene, layers=[*scene.layers, fence]),
-        "beside a parked car": with_second_car(scene, _scene(3), drives=False),
-    }
-    segmenter = Segmenter(model)
-    results = [list(segmenter(frames_of(one, range(10, 15))))[2] for one in scenes.values()]
-    cutouts = [np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64])) for result in results]
-    _grid("failures.jpg", [[result.image for result in results], cutouts], list(scenes))
+    result = list(Segmenter(model)(frames_of(replace(scene, layers=[*scene.layers, fence]), range(10, 15))))[2]
+    cutout = np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64]))
+    _grid("failures.jpg", [[result.image, cutout]], ["behind bars", "cutout"])
 
 
 def draw_flow_images() -> None:
