@@ -6,11 +6,11 @@
 # The new weights count twice. They take more of what joins an object, which the bias offsets.
 output: runs/isomer_efficientnet_lite0_everyday
 log_every: 10
-save_every: 50
+save_every: 25
 model:
   encoder: efficientnet_lite0
   init: isomer_efficientnet_lite0
-  freeze: [stem, blocks.0, blocks.1, blocks.2]
+  freeze: [stem, blocks.0, blocks.1, blocks.2, "*.depthwise", backbone_y]  # their gradients would take a third of the time
 data:
   root: data
   cutouts:
@@ -33,26 +33,29 @@ data:
          thing_lathe, thing_lucky-cat, thing_lure, thing_marigold, thing_mortar, thing_mug, thing_phones,
          thing_plant-window, thing_poppies, thing_red-box, thing_rice, thing_skull, thing_smoke-hand, thing_soup,
          thing_stapler, thing_statue-back, thing_statue, thing_sunglasses, thing_wine, thing_wok, vehicle_yacht]
-  sizes: [224, 224, 256]
-  finish_sizes: [288, 320]
-  wide: 0.45
-  tall: 0.25
+  sizes: [224, 256, 288]
+  finish_sizes: [288, 320, 352]
+  wide: 0.5
+  tall: 0.2
   real: 0.66
   close: 0.6
+  zoom: 0.35  # from closer crops the network cannot learn where a body goes on
   still: 0.7  # the other scenes have things at rest beside the moving object, so that bystanders stay out
-  reflection: 0.25
+  reflection: 0.2
+  recolor: 0.35
+  clutter: 0.3
   max_step: 4
   drop_motion: 0.04
   motion_from_frame: 0.0
   drop_appearance: 0.02
   workers: 0
 optimizer:
-  steps: 20000
+  steps: 2200
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
-  learning_rate: 3e-4
-  encoder_learning_rate: 1e-4
+  learning_rate: 4e-4
+  encoder_learning_rate: 1.3e-4
   warmup: 30
   schedule: trapezoid
-  decay: 2000
+  decay: 550
 loss:
   boundary: 1.0

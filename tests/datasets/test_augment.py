@@ -9,10 +9,12 @@ from isomer.flow import DISFlow
 from isomer.synthetic.motion import Motion, similarity
 from isomer.synthetic.scene import Layer, Scene
 from isomer.training.augmentation import (
+    add_clutter,
     degrade,
     motion_blur_kernel,
     random_crop,
     random_object_point,
+    recolor,
     reflect,
     warp_flow,
     warp_image,
@@ -135,3 +137,28 @@ def test_an_object_that_the_frame_cuts_has_no_reflection() -> None:
     mask[20:, 20:60] = 255
     frame = np.dstack([mask] * 3)
     assert (reflect(np.random.default_rng(0), frame, frame, mask)[2] == mask).all()
+
+
+def square_on_gray():
+    mask = np.zeros((100, 80), np.uint8)
+    mask[20:70, 20:60] = 255
+    return np.full((100, 80, 3), 100, np.uint8), mask
+
+
+def test_recoloring_changes_the_object_or_its_background_but_not_both() -> None:
+    frame, mask = square_on_gray()
+    inside, outside = (cv2.erode(part, np.ones((3, 3), np.uint8)) > 0 for part in (mask, ~mask))
+    changes = [(recolor(np.random.default_rng(seed), frame, mask) != frame).any(2) for seed in range(30)]
+    assert {(True, False), (False, True)} <= (kinds := {(c[inside].any(), c[outside].any()) for c in changes})
+    assert (True, True) not in kinds
+
+
+def test_clutter_never_belongs_to_the_object_and_hides_little_of_it() -> None:
+    frame, mask = square_on_gray()
+    visible = set()
+    for seed in range(40):
+        image, new_mask = add_clutter(np.random.default_rng(seed), frame, mask, np.full((30, 30, 3), 250, np.uint8))
+        assert (image[new_mask > 0] < 250).all()
+        assert (image[new_mask != mask] > 100).all()
+        visible.add(new_mask.sum() / mask.sum())
+    assert 0.6 <= min(visible) < max(visible) == 1

@@ -76,6 +76,12 @@ def test_only_frozen_parts_keep_their_weights(config_file: Path) -> None:
     assert unchanged_names == frozen
 
 
+def test_a_frozen_part_may_be_a_pattern_or_one_encoder(config_file: Path) -> None:
+    model = build_model(load_config(config_file, ['model.freeze=["*.depthwise", backbone_y]']).model)
+    for name, parameter in model.named_parameters():
+        assert parameter.requires_grad != (name.startswith("backbone_y.") or ".depthwise." in name)
+
+
 def test_mixed_precision_works_on_one_device(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     types = set()
     forward = Isomer.forward_with_heat_maps

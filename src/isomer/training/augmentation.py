@@ -12,17 +12,21 @@ from isomer.synthetic.scene import Image
 
 
 def random_crop(
-    rng: np.random.Generator, source: tuple[int, int], size: tuple[int, int], focus: Point | None = None
+    rng: np.random.Generator,
+    source: tuple[int, int],
+    size: tuple[int, int],
+    focus: Point | None = None,
+    zoom: float = 0.6,
 ) -> Matrix:
     """Return the transform of a random crop of a frame to another size, (width, height) each, float64 [3, 3].
 
     The center of the crop is as near as possible to `focus`, (x, y) in pixels of the frame, if that is given.
+    The largest crop that fits is enlarged by up to exp(`zoom`).
     """
     angle = rng.normal(0, 0.08) if rng.random() < 0.5 else 0.0
     cosine, sine = abs(np.cos(angle)), abs(np.sin(angle))
     box = (size[0] * cosine + size[1] * sine, size[0] * sine + size[1] * cosine)  # around the rotated crop
-    # The smallest scale at which the box fits into the frame, enlarged up to 1.8 times.
-    scale = max(box[0] / source[0], box[1] / source[1]) * np.exp(rng.uniform(0, 0.6))
+    scale = max(box[0] / source[0], box[1] / source[1]) * np.exp(rng.uniform(0, zoom))
     middle, room = np.divide(source, 2), source - np.divide(box, scale)
     offset = (rng.random(2) - 0.5) * room if focus is None else np.clip(focus - middle, -room / 2, room / 2)
     center = middle + offset - 0.5
@@ -143,3 +147,50 @@ def reflect(
         water = strength * cv2.GaussianBlur(mirrored, (0, 0), blur) + (1 - strength) * color
         frames.append(np.concatenate([frame[:level], np.clip(water, 0, 255).astype(np.uint8)]))
     return frames[0], frames[1], np.concatenate([mask[:level], np.zeros_like(mask[level:])])
+
+
+def recolor(rng: np.random.Generator, frame: Image, mask: NDArray[np.uint8]) -> Image:
+    """Give a part of the object, or of its background, another color: clothes may be as dark as the wall behind."""
+    part = _draw_blob(rng, mask.shape) & (mask == (255 if rng.random() < 0.65 else 0))
+    gain = np.exp(rng.uniform(-1.8, 0.5) + rng.normal(0, rng.choice((0.05, 0.4)), 3))
+    recolored = np.clip(frame * gain + rng.choice((0, 0, 120)) * max(1 - gain.mean(), 0), 0, 255).astype(np.uint8)
+    return _paste(frame, recolored, part)
+
+
+def add_clutter(
+    rng: np.random.Generator, frame: Image, mask: NDArray[np.uint8], texture: Image
+) -> tuple[Image, NDArray[np.uint8]]:
+    """Put a piece of another image behind the object, like a blanket, or before it, like leaves or bars."""
+    height, width = mask.shape
+    zoom = rng.uniform(1, 3)  # so that it shows a material, not a thing that could be the object
+    texture = np.asarray(cv2.resize(texture, None, fx=zoom, fy=zoom), np.uint8)
+    scale = max(width / texture.shape[1], height / texture.shape[0], 1)
+    source = rng.uniform(0.3, 0.7, 2) * texture.shape[1::-1]
+    matrix = similarity(rng.uniform(0, 2 * np.pi), scale, (source[0], source[1]), (width / 2, height / 2))
+    texture, kind = warp_image(texture, matrix, (width, height)), rng.random()
+    if kind < 0.75:
+        return _paste(frame, texture, _draw_blob(rng, mask.shape) & (mask == 0)), mask
+    cover = _draw_blob(rng, mask.shape, 0.25) if kind < 0.92 else _draw_bars(rng, mask.shape)
+    if np.count_nonzero(mask[cover]) > 0.4 * np.count_nonzero(mask):
+        return frame, mask
+    return _paste(frame, texture, cover), np.where(cover, 0, mask).astype(np.uint8)
+
+
+def _draw_blob(rng: np.random.Generator, shape: tuple[int, ...], max_area: float = 0.7) -> NDArray[np.bool_]:
+    """Return a few regions with a ragged outline."""
+    coarse, fine = (rng.standard_normal(rng.integers(*cells, 2), np.float32) for cells in ((2, 5), (8, 40)))
+    noise = cv2.resize(coarse, shape[::-1], interpolation=cv2.INTER_CUBIC)
+    noise = noise + rng.uniform(0, 0.15) * cv2.resize(fine, shape[::-1], interpolation=cv2.INTER_CUBIC)
+    return np.asarray(noise < np.quantile(noise[::4, ::4], rng.uniform(0.3, 1) * max_area), bool)
+
+
+def _draw_bars(rng: np.random.Generator, shape: tuple[int, ...]) -> NDArray[np.bool_]:
+    rows, columns = np.ogrid[: shape[0], : shape[1]]
+    angle, spacing = rng.normal(0, 0.2) + np.pi / 2 * (rng.random() < 0.3), max(shape) * rng.uniform(0.12, 0.4)
+    phase = (columns * np.cos(angle) + rows * np.sin(angle)) / spacing + rng.random()
+    return np.asarray(phase % 1 < rng.uniform(0.06, 0.2), bool)
+
+
+def _paste(frame: Image, other: Image, where: NDArray[np.bool_]) -> Image:
+    weight = cv2.GaussianBlur(where.astype(np.float32), (3, 3), 0)
+    return np.asarray(cv2.blendLinear(other, frame, weight, 1 - weight), np.uint8)

@@ -8,6 +8,7 @@ import multiprocessing
 import signal
 from collections.abc import Iterator
 from dataclasses import replace
+from fnmatch import fnmatchcase
 from functools import partial
 from multiprocessing.connection import Connection
 from pathlib import Path
@@ -55,13 +56,13 @@ def build_model(config: ModelConfig) -> Isomer:
 
 
 def _encoder_parameters(model: Isomer, parts: tuple[str, ...]) -> Iterator[Tensor]:
-    """Yield the parameters of both encoders below the named parts."""
+    """Yield the parameters of the encoders below the named parts, of both unless the name begins with one."""
     for part in parts:
-        for encoder in (model.backbone_x, model.backbone_y):
-            parameters = [p for name, p in encoder.named_parameters() if f"{name}.".startswith(f"{part}.")]
-            if not parameters:
-                raise InputError(f"model.freeze: the encoder {model.config.encoder} has no part {part}; correct it")
-            yield from parameters
+        pattern = f"{part}.*" if part.startswith("backbone_") else f"backbone_[xy].{part}.*"
+        parameters = [p for name, p in model.named_parameters() if fnmatchcase(f"{name}.", pattern)]
+        if not parameters:
+            raise InputError(f"model.freeze: the encoder {model.config.encoder} has no part {part}; correct it")
+        yield from parameters
 
 
 def build_optimizer(model: Isomer, config: OptimizerConfig) -> torch.optim.AdamW:

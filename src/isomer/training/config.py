@@ -39,7 +39,7 @@ class ModelConfig(_Section):
     encoder_weights: Path | None = None  # file with ImageNet weights for both encoders
     # weights of the whole network: a checkpoint of the same architecture, or a model of the package
     init: str | None = None
-    freeze: tuple[str, ...] = ()  # names of modules in both encoders that are not trained
+    freeze: tuple[str, ...] = ()  # modules of the encoders that are not trained: `stem`, `*.depthwise`, `backbone_y`
 
 
 class CutoutsConfig(_Section):
@@ -81,8 +81,11 @@ class DataConfig(_Section):
     tall: Fraction = 0.0  # fraction of the steps whose samples are 9:16
     real: Fraction = 0.15  # fraction of samples from real videos
     close: Fraction = 0.0  # fraction of the real samples that are cropped around a point of the object
+    zoom: Annotated[float, Field(ge=0, le=2)] = 0.6  # real samples are enlarged by up to exp(zoom)
     still: Fraction = 0.0  # fraction of the synthetic samples that show a whole photograph with its object at rest
     reflection: Fraction = 0.0  # fraction of samples whose object is mirrored in water, if there is room below it
+    recolor: Fraction = 0.0  # fraction of samples in which a part of the object or the background has another color
+    clutter: Fraction = 0.0  # fraction with a piece of one of the `backgrounds` behind the object or before it
     max_step: Positive = 1  # largest temporal step between the frames of a real pair
     drop_motion: Fraction = 0.06  # fraction of samples whose flow image shows no motion
     motion_from_frame: Fraction = 0.06  # fraction of samples whose flow image is the frame itself, to learn shapes

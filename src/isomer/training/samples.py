@@ -23,7 +23,16 @@ from isomer.media.images.resize import network_size
 from isomer.synthetic.motion import Motion
 from isomer.synthetic.scene import Image
 from isomer.synthetic.scene_sampler import SceneSampler
-from isomer.training.augmentation import degrade, random_crop, random_object_point, reflect, warp_flow, warp_image
+from isomer.training.augmentation import (
+    add_clutter,
+    degrade,
+    random_crop,
+    random_object_point,
+    recolor,
+    reflect,
+    warp_flow,
+    warp_image,
+)
 from isomer.training.config import TrainConfig
 
 _STRIDE = 32  # the sides of wide and tall samples are multiples of the encoders' largest stride
@@ -142,7 +151,15 @@ class TrainingSamples(Dataset[_Sample]):
         image = flow_to_image(_flow_estimator().estimate(first, second) if flow is None else flow)
         # For large frames the estimator returns a coarser grid.
         image = cv2.resize(image, size, interpolation=cv2.INTER_LINEAR).astype(np.uint8, copy=False)
-        draw, data = rng.random(), self._config.data
+        data = self._config.data
+        # Only the first frame has a mask, so these changes come after the flow.
+        if _happens(rng, data.recolor):
+            first = recolor(rng, first, mask)
+        if _happens(rng, data.clutter) and self.scenes:
+            texture = self.scenes.backgrounds[int(rng.integers(len(self.scenes.backgrounds)))]
+            first, mask = add_clutter(rng, first, mask, read_image(texture))
+            sources += (str(texture),)
+        draw = rng.random()
         if draw < data.drop_motion:
             image = np.full_like(image, 255)
         elif draw < data.drop_motion + data.motion_from_frame:
@@ -171,7 +188,7 @@ class TrainingSamples(Dataset[_Sample]):
 
         height, width = mask.shape
         focus = random_object_point(rng, mask) if _happens(rng, self._config.data.close) else None
-        crop = random_crop(rng, (width, height), size, focus)
+        crop = random_crop(rng, (width, height), size, focus, self._config.data.zoom)
         center = (size[0] / 2, size[1] / 2)
         camera = Motion(center)
         if rng.random() < 0.6:
