@@ -67,7 +67,7 @@ def hub(cache, tmp_path, monkeypatch):
 
 def test_offline_mode_uses_the_cache_only(hub, monkeypatch):
     monkeypatch.setenv("HF_HUB_OFFLINE", "1")
-    with pytest.raises(InputError, match="HF_HUB_OFFLINE is set"):
+    with pytest.raises(InputError, match=r"\(HF_HUB_OFFLINE is set\); unset it, or save "):
         fetch_weights(FILE)
     monkeypatch.setenv("HF_HUB_OFFLINE", "0")
     fetch_weights(FILE)

@@ -42,7 +42,7 @@ def fetch_weights(file: HubFile) -> tuple[Path, bytes]:
             raise InputError(f"{path}: {problem}; save {file.url} there, or unset {FOLDER_VARIABLE}")
         return path, content
     if (cache := cache_folder()) is None:
-        raise _download_error(file, "no writable cache folder")
+        raise _download_error(file, "no writable cache folder", "set XDG_CACHE_HOME to one")
     path = cache / f"{file.repository.replace('/', '--')}-{file.revision[:8]}" / file.name
     if (content := _read_checked(path, file)) is None:
         content = _download(file)
@@ -70,7 +70,7 @@ def _download(file: HubFile) -> bytes:
     from urllib.error import HTTPError, URLError
 
     if os.environ.get("HF_HUB_OFFLINE", "").lower() in ("1", "on", "true", "yes"):
-        raise _download_error(file, "HF_HUB_OFFLINE is set")
+        raise _download_error(file, "HF_HUB_OFFLINE is set", "unset it")
     _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / _MEGABYTE))
     for pause in _PAUSES:
         time.sleep(pause)
@@ -84,7 +84,7 @@ def _download(file: HubFile) -> bytes:
         except (OSError, HTTPException, ValueError) as error:  # ValueError: of a variable
             cause = error.reason if isinstance(error, URLError) else error
             problem = cause if isinstance(cause, str) else reason(cause)
-    raise _download_error(file, problem)
+    raise _download_error(file, problem, "try again")
 
 
 def _request(file: HubFile) -> bytes:
@@ -103,9 +103,9 @@ def _request(file: HubFile) -> bytes:
     return b"".join(parts)
 
 
-def _download_error(file: HubFile, problem: str) -> InputError:
+def _download_error(file: HubFile, problem: str, remedy: str) -> InputError:
     return InputError(
-        f"{file.repository}: cannot be downloaded ({problem}); try again, or save {file.url} in a folder and set "
+        f"{file.repository}: cannot be downloaded ({problem}); {remedy}, or save {file.url} in a folder and set "
         f"{FOLDER_VARIABLE} to that folder"
     )
 
