@@ -280,7 +280,7 @@ def no_ray(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_options_that_need_ray_are_refused_without_it(
     option: list[str], tree: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert main(["batch", str(tree / "missing"), "-o", str(tree / "out"), "-q", *option]) == 2
+    assert main(["batch", str(tree / "in"), "-o", str(tree / "out"), "-q", *option]) == 2
     assert capsys.readouterr().err == f"isomer: several workers: needs ray; {how_to_install('cluster')}\n"
     assert not (tree / "out").exists()
 
@@ -476,18 +476,28 @@ def test_a_batch_that_cannot_start_leaves_nothing(
 
 
 @pytest.mark.parametrize(
-    ("options", "uses_ray"),
-    [([], False), (["--shard", "24"], True), (["--address", "auto"], True), (["--cpus", "1"], True)],
+    ("videos", "options", "uses_ray"),
+    [
+        ("in/a.mp4", [], False),
+        ("in/a.mp4", ["--workers", "4"], False),
+        ("in/a.mp4", ["--shard", "24"], True),
+        ("in/a.mp4", ["--address", "auto"], True),
+        ("in/a.mp4", ["--cpus", "1"], True),
+        ("in", [], True),
+        ("in", ["--workers", "1"], False),
+        ("in", ["--workers", "1", "--shard", "24"], False),
+        ("in", ["--workers", "1", "--retries", "5"], True),
+    ],
 )
-def test_one_video_needs_ray_only_on_request(
-    options: list[str], uses_ray: bool, tree: Path, monkeypatch: pytest.MonkeyPatch
+def test_one_video_or_worker_needs_ray_only_on_request(
+    videos: str, options: list[str], uses_ray: bool, tree: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     runners = []
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: name)
+    monkeypatch.setattr("isomer.errors.find_spec", lambda name: name if uses_ray else None)
     monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name)
     monkeypatch.setattr("isomer.batch.run.start_workers", lambda *_: nullcontext(lambda _: runners.append("ray")))
     monkeypatch.setattr("isomer.batch.run._run_here", lambda *_: runners.append("here"))
-    main(["batch", str(tree / "in" / "a.mp4"), "-o", str(tree / "out"), "-q", *options])
+    main(["batch", str(tree / videos), "-o", str(tree / "out"), "-q", *options])
     assert runners == ["ray" if uses_ray else "here"]
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import logging
 import shutil
 from collections.abc import Callable, Sequence
-from contextlib import ExitStack, nullcontext
-from dataclasses import dataclass
+from contextlib import AbstractContextManager, ExitStack, nullcontext
+from dataclasses import dataclass, replace
 from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
@@ -60,8 +60,9 @@ def segment_batch(
     """Segment many videos. The same call resumes a batch that was interrupted.
 
     A video that cannot be segmented does not stop the others. With Ray, several workers segment videos in parallel, and
-    a video whose worker crashes is started again, `retries` times. One video without shards and `resources` needs no
-    Ray. On a cluster all paths must mean the same on all machines.
+    a video whose worker crashes is started again, `retries` times. One worker, or one video without shards, runs in
+    this process, unless `resources` has an `address`, or other `cpus` or `retries` than the default. On a cluster all
+    paths must mean the same on all machines.
 
     Args:
         inputs: Videos, folders, patterns and lists; see `isomer.batch.inputs.find_videos`.
@@ -77,11 +78,10 @@ def segment_batch(
             folder, or Ray is not installed for `resources` that need it.
     """
     settings, resources = settings or BatchOptions(), resources or Resources()
-    has_ray = find_spec("ray") is not None
-    if resources.address is not None or (resources.workers or 1) > 1:
-        require("several workers", "cluster", "ray")
     warn_unused_options(settings, [OUTPUT_FORMATS[name] for name in settings.formats])
     videos = find_videos(inputs, output)
+    if resources.address is not None or (resources.workers and _is_parallel(len(videos), settings, resources)):
+        require("several workers", "cluster", "ray")
     output = Path(output).absolute()
     with lock_folder(output):
         if earlier_settings := read_settings(output / MANIFEST):
@@ -90,8 +90,7 @@ def segment_batch(
         pending = manifest.open(videos, retry_failed=retry_failed)
         if pending:
             queue = TaskQueue(pending, manifest, settings.shard, resources.retries, output / _SHARD_FOLDER, progress)
-            uses_ray = has_ray and (len(pending) > 1 or settings.shard > 0 or resources != Resources())
-            workers = start_workers(settings, resources) if uses_ray else nullcontext(partial(_run_here, settings))
+            workers = _choose_workers(len(pending), settings, resources)
             with ExitStack() as stack, workers as run:  # the workers end before their partial files are removed
                 stack.callback(_clean_up, queue, manifest, settings)
                 started(len(pending))
@@ -108,10 +107,26 @@ def segment_batch(
     )
 
 
+def _is_parallel(video_count: int, settings: BatchOptions, resources: Resources) -> bool:
+    """Whether a second worker is allowed and can get a task."""
+    return resources.workers != 1 and (video_count > 1 or settings.shard > 0)
+
+
+def _choose_workers(
+    video_count: int, settings: BatchOptions, resources: Resources
+) -> AbstractContextManager[Callable[[TaskQueue], None]]:
+    """Return the workers of Ray if it is installed and of use, else this process; see `start_workers`."""
+    is_parallel = _is_parallel(video_count, settings, resources)
+    has_ray_options = replace(resources, workers=None) != Resources()
+    if find_spec("ray") is not None and (is_parallel or has_ray_options):
+        return start_workers(settings, resources)
+    if is_parallel and video_count > 1:
+        _log.info("one video after the other; for several at a time, %s", how_to_install("cluster"))
+    return nullcontext(partial(_run_here, settings))
+
+
 def _run_here(settings: BatchOptions, queue: TaskQueue) -> None:
     """Run all tasks in this process."""
-    if len(queue) > 1:
-        _log.info("one video after the other; for several at a time, %s", how_to_install("cluster"))
     worker = BatchWorker(settings)
     worker.load()
     while queue:
