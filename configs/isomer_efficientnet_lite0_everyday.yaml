@@ -26,13 +26,14 @@ data:
         [bmx-bumps, breakdance-flare, dance-jump, horsejump-low, mallard-water, scooter-gray]}
     - path: video/clips  # model-labelled
       exclude:  # their labels are wrong
-        [animal_butterfly, animal_cubs, animal_kittens, animal_penguins, near_blonde-outdoors, near_couple-sofa,
-         near_glasses, near_head-pale, near_head-warm, near_laptop, near_laundry, near_office-suit, near_old-hat,
-         near_selfie-mouth, near_two-women, near_webcam-home, near_white-wall, person_line-dance, thing_balloon,
-         thing_berries, thing_champagne, thing_charger, thing_chess, thing_chopping, thing_daffodil, thing_espresso,
-         thing_lathe, thing_lucky-cat, thing_lure, thing_marigold, thing_mortar, thing_mug, thing_phones,
-         thing_plant-window, thing_poppies, thing_red-box, thing_rice, thing_skull, thing_smoke-hand, thing_soup,
-         thing_stapler, thing_statue-back, thing_statue, thing_sunglasses, thing_wine, thing_wok, vehicle_yacht]
+        [animal_butterfly, animal_cat-petted, animal_cat-stroked, animal_cubs, animal_kittens, animal_penguins,
+         near_blonde-outdoors, near_glasses, near_hair-up, near_head-pale, near_head-warm, near_headscarf,
+         near_laundry, near_selfie-mouth, near_selfie-plush, near_two-women, near_white-room, near_white-wall,
+         person_line-dance, thing_balloon, thing_berries, thing_charger, thing_chopping, thing_cutters,
+         thing_daffodil, thing_dandelion, thing_espresso, thing_lamp-fold, thing_lathe, thing_lure, thing_marigold,
+         thing_mortar, thing_mug, thing_pancakes, thing_pasta-roller, thing_phones, thing_plant-window, thing_poppies,
+         thing_red-box, thing_rice, thing_skull, thing_soup, thing_stapler, thing_statue, thing_statue-back,
+         thing_wine, thing_wok, vehicle_yacht]
   sizes: [224, 256, 288]
   finish_sizes: [288, 320, 352]
   wide: 0.5
