@@ -2,11 +2,11 @@
 
     python benchmarks/edges.py [--dataset DATASET ...] [--scenes 6]
 
-The scenes come from `edge_scene.py`. Matte errors are means over the scenes, for pixels within 10 pixels
-of a partly transparent one. *Color* is the mean color error of the partly transparent pixels in the cutout, from 0 to
-255 and weighted by their true alpha. *Crowd* has other creatures behind the object, but the probability maps of the
-scene without them, because the network would segment some of the crowd. J and F follow the official protocol. Times are
-for one thread.
+The scenes come from `edge_scene.py`. *SAD* is the sum of the absolute errors of alpha in a frame, in thousands, within
+10 pixels of a partly transparent pixel. *Color* is the mean color error of the partly transparent pixels in the cutout,
+from 0 to 255 and weighted by their true alpha. *Crowd* has other creatures behind the object, but the probability maps
+of the scene without them, because the network would segment some of the crowd. J and F follow the official protocol.
+Times are for one thread.
 """
 
 from __future__ import annotations
@@ -20,7 +20,6 @@ from pathlib import Path
 import cv2
 import numpy as np
 from edge_scene import KINDS, Exposure, draw_edge_scene
-from matting import MSE, SAD, ConnectivityError, DtSSD, GradientError
 from numpy.typing import NDArray
 
 from isomer import Segmenter
@@ -34,7 +33,6 @@ from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.options import EDGES
 from isomer.segment.edges.stream import refine_edges
 
-_MEASURES = (SAD, MSE, GradientError, ConnectivityError, DtSSD)
 _CROWD = 50
 """Number of creatures behind the object."""
 _NEAR = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (21, 21))
@@ -47,18 +45,16 @@ def add_flow(results: Sequence[SegmentedFrame]) -> list[tuple[SegmentedFrame, Fl
 
 
 def score_scene(exposures: Sequence[Exposure], results: Sequence[SegmentedFrame]) -> list[float]:
-    """Return the errors of the mattes of a scene by `_MEASURES`, then the color error."""
-    measures = [kind() for kind in _MEASURES]
-    colors = []
+    """Return the SAD and the color error of the mattes of a scene, as means over its frames."""
+    sums, colors = [], []
     for (_, truth, true_colors), result in zip(exposures, results, strict=True):
         is_mixed = (truth > 0.02) & (truth < 0.98)
         region = cv2.dilate(is_mixed.view(np.uint8), _NEAR) > 0
         cutout = rendering.render_cutout(result, RenderOptions())
         alpha = (cutout[..., 3] / np.float32(255)).astype(np.float32)
-        for measure in measures:
-            measure.step(alpha, truth, region)
+        sums.append(np.abs(alpha - truth)[region].sum(dtype=np.float64) / 1000)
         colors.append(color_error(cutout[..., :3], true_colors, truth, is_mixed))
-    return [*(measure.result() for measure in measures), float(np.mean(colors))]
+    return [float(np.mean(sums)), float(np.mean(colors))]
 
 
 def color_error(
@@ -110,12 +106,12 @@ def score_mattes(segmenter: Segmenter, scenes: int, frames: int) -> None:
             results = [result for result, _ in refine_edges(crowd_frames if crowd else frames_with_flow, edges)]
             seconds[row] += time.perf_counter() - start
             errors[row].append(score_scene(crowd_exposures if crowd else exposures, results))
-    print("| edges | SAD | MSE | gradient | connectivity | dtSSD | color | ms per frame |")
-    print("| --- |" + " --- |" * 7)
+    print("| edges | SAD | color | ms per frame |")
+    print("| --- |" + " --- |" * 3)
     for row, values in errors.items():
-        *others, color = np.mean(values, axis=0)
+        sad, color = np.mean(values, axis=0)
         spent = 1000 * seconds[row] / (scenes * frames)
-        print(f"| {row} | {' | '.join(f'{value:.3g}' for value in others)} | {color:.1f} | {spent:.1f} |")
+        print(f"| {row} | {sad:.3g} | {color:.1f} | {spent:.1f} |")
     print(f"\nColor error of the frame itself: {np.mean(input_errors):.1f}")
 
 
