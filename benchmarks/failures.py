@@ -61,7 +61,7 @@ def videos(sequence: VideoSequence) -> list[list[Path]]:
     """Divide a sequence at missing frames; single frames are left out."""
     names = parse_frame_names(path.stem for path in sequence.frames)
     numbers = [names[path.stem].number for path in sequence.frames]
-    step = min(after - before for before, after in pairwise(numbers))
+    step = min((after - before for before, after in pairwise(numbers)), default=1)
     runs = [[sequence.frames[0]]]
     for (before, after), path in zip(pairwise(numbers), sequence.frames[1:], strict=True):
         if after - before == step:
@@ -99,6 +99,8 @@ def main() -> None:
     print("| sequence | frames | mean J | worst frame | J |\n| --- | --- | --- | --- | --- |")
     for sequence in find_sequences(arguments.dataset, values=values):
         frames = sorted(results(sequence, segmenter), key=lambda result: result.similarity)
+        if not frames:
+            continue
         mean = float(np.mean([result.similarity for result in frames]))
         first = frames[0]
         print(f"| {sequence.name} | {len(frames)} | {mean:.3f} | {first.frame} | {first.similarity:.3f} |", flush=True)
@@ -106,12 +108,11 @@ def main() -> None:
     worst = sorted(worst, key=lambda result: result.similarity)[: arguments.count]
     for result in worst:
         print(f"{result.sequence} {result.frame}: J {result.similarity:.3f}")
-    rows = [
-        np.vstack([result.image for result in worst[start::2]])
-        for start in range(2)
-        if len(worst) % 2 == 0 or start == 0
-    ]
-    write_image(arguments.out, np.hstack(rows))
+    if not worst:
+        parser.error(f"{arguments.dataset}: no video with an annotated object; give another dataset")
+    images = [result.image for result in worst]
+    images += [np.zeros_like(images[0])] * (len(images) % 2)
+    write_image(arguments.out, np.hstack([np.vstack(images[column::2]) for column in range(2)]))
 
 
 if __name__ == "__main__":
