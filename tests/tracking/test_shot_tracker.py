@@ -14,9 +14,10 @@ from isomer.media.reading import folder
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
+from isomer.tracking.close_up import Candidate
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
-from isomer.tracking.tracker import Reference, _Trail
+from isomer.tracking.tracker import Reference, Tracker, _Trail
 
 
 def open_shot(speed, count):
@@ -26,8 +27,9 @@ def open_shot(speed, count):
 
 def test_a_calm_shot_has_fewer_key_frames_than_a_fast_one():
     shot, _ = open_shot(0, 27)
-    assert shot.key_positions == [100, 106, 112, 118, 124, 126]
-    assert list(shot.keys_from(125, -1)) == [124, 118, 112, 106, 100]
+    assert shot.key_positions == [100, 112, 124, 126]
+    assert list(shot.keys_from(125, -1)) == [124, 112, 100]
+    assert open_shot(2, 27)[0].key_positions == [100, 106, 112, 118, 124, 126]
     assert len(open_shot(8, 27)[0].key_positions) > 9
 
 
@@ -36,6 +38,17 @@ def test_maps_are_interpolated_backward_too():
     maps = shot.interpolate(104, truth[4].astype(np.float32), 100, truth[0].astype(np.float32))
     assert list(maps) == [103, 102, 101]
     assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values in maps.items()) > 0.9
+
+
+def test_the_box_of_a_portrait_gives_the_person_and_not_an_undecided_wall():
+    person = np.full((60, 80), -8, np.float32)
+    person[:, 15:65] = 8
+    with_wall = np.maximum(person, np.indices(person.shape).sum(0) % 2 - np.float32(0.5))
+    close_up = Mock(decode=lambda add, remove, box: [Candidate(person if add else with_wall, 0.8)])
+    shot = Shot(lambda positions: [np.zeros((60, 80, 3), np.uint8)], range(1))
+    with patch.object(Tracker, "close_up", return_value=close_up):
+        logits = Tracker(Mock(), shot).segment(Prompt(0, 1, box=(0, 0, 1, 1)))
+    assert np.array_equal(logits > 0, person > 0)
 
 
 def track_box(images):

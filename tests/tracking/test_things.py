@@ -50,6 +50,24 @@ def test_the_whole_shot_decides_about_a_name_and_a_passer_by():
     assert main_names([cat], [("dog", CENTER, 0), ("person", LEFT, 1)], [cat]) == ["cat"]
 
 
+def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
+    left = [((0.41, 0.26, 0.12, 0.64), 1), ((0.4, 0.23, 0.13, 0.66), 0.1), ((0.37, 0.29, 0.23, 0.62), 0.6)]
+    right = [((0.57, 0.15, 0.12, 0.82), 0.5), ((0.51, 0.15, 0.19, 0.81), 1), ((0.47, 0.18, 0.39, 0.77), 0.5)]
+    frames = [
+        [Sighting(position, Detection(box, {"person": 1}), motion) for box, motion in pair]
+        for position, pair in enumerate(zip(left, right, strict=True))
+    ]
+    tracks = [[(s.detection.box, s.motion) for s in thing.sightings] for thing in link_sightings(frames)]
+    assert tracks == [right, left]
+
+
+def test_an_animal_at_rest_comes_before_what_seems_to_move_beside_it():
+    frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (60 + 3 * n, 60))], 3), strict=True)
+    shot = Shot(lambda positions: [frames[n].image for n in positions], range(3))
+    things = link_sightings([detect_in_frame(shot, 0, lambda image: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])])
+    assert [thing.name for thing in things] == ["cow", ""]
+
+
 def test_a_thing_that_takes_the_place_of_the_main_one_is_main_too():
     assert main_names(*[[("person", CENTER, 1)]] * 8, [("bus", (0.1, 0.1, 0.8, 0.8), 1)]) == ["bus", "person"]
 

@@ -10,6 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, ArgumentWarning
+from isomer.flow.shot import KEY_INTERVAL
 from isomer.masks import Window
 from isomer.media import Frame
 from isomer.media.frame import seek_frames
@@ -73,8 +74,9 @@ def detect_to_results(
     detect = load_detector(runtime)
     window = None if options.crop is None else parse_crop(str(options.crop))
     parts = _Parts(frames, window)
+    key_interval = preset.key_interval if options.key_interval or options.quality == "best" else KEY_INTERVAL
     with (
-        Session(parts, detail=preset.detail, key_interval=preset.key_interval, runtime=runtime) as session,
+        Session(parts, detail=preset.detail, key_interval=key_interval, runtime=runtime) as session,
         Spool(np.uint8) as main_maps,
         Spool(np.uint8) as labels,
     ):

@@ -38,6 +38,7 @@ _PRIORS = {
 """How likely a video is about a thing at rest, by its name."""
 _OTHER_PRIOR = 0.15
 _MOTION = 1.5  # what motion of its own adds to the prior
+_UNKNOWN_SCORE = 0.5  # at most: beside a known thing, what else seems to move is nearly always water or parallax
 _SAMPLE_INTERVAL = 36  # frames between two in which things are detected
 _MIN_SAMPLES = 3
 _MIN_LINK = 0.2  # similarity of two sightings of one thing
@@ -217,8 +218,10 @@ def _compare(sighting: Sighting, other: Sighting) -> float:
     sizes = np.sqrt(one[2:].prod()) + 1e-6, np.sqrt(two[2:].prod()) + 1e-6
     distance = np.linalg.norm(one[:2] + one[2:] / 2 - two[:2] - two[2:] / 2) / (max(sizes) + 0.2)
     is_same_kind = kind_of(sighting.detection.name) == kind_of(other.detection.name)
-    motion = 1 - abs(sighting.motion - other.motion) / 2
-    return float((1 if is_same_kind else 0.3) * min(sizes) / max(sizes) * motion / (1 + distance))
+    motion = 1 - abs(sighting.motion - other.motion) / 6  # little: dancers side by side move in turn
+    # Limbs change the width of a box more than its height.
+    width, height = (np.minimum(one[2:], two[2:]) + 1e-6) / (np.maximum(one[2:], two[2:]) + 1e-6)
+    return float((1 if is_same_kind else 0.3) * width**0.25 * height**0.75 * motion / (1 + distance))
 
 
 def _measure_motion(moving: Mask, box: Box) -> float:
@@ -240,4 +243,4 @@ def _find_unknown(moving: Mask, detections: Sequence[Detection]) -> list[Detecti
     # Leaves, water and parallax move in many places, and in ragged shapes.
     box = box_around(region)
     score = coverage(region, moving) * min(2 * coverage(region, draw_box(box, region.shape)), 1)
-    return [Detection(box, {_UNKNOWN: 0.8 * score})] if score > 0.3 else []
+    return [Detection(box, {_UNKNOWN: _UNKNOWN_SCORE * score})] if score > 0.3 else []

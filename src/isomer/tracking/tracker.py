@@ -15,8 +15,8 @@ from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
 from isomer.networks.sam2 import Memory, Sam2
-from isomer.tracking.close_up import CERTAIN, CloseUp, place_window, prefer_large
-from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points, spread_points
+from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window, prefer_large
+from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points
 from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
@@ -24,7 +24,8 @@ _NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
 _TOLERANCE = 0.9  # fraction of the best agreement that a rough map needs
 _MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
-_LARGE_BOX = 0.7  # fraction of the frame from which on SAM 2 takes the background for the content of a box
+_LARGE_BOX = 0.35  # fraction of the frame from which on SAM 2 may take the background for the content of a box
+_SPINE = (0.3, 0.55, 0.8)  # points down the middle of such a box, which are on the face and the body of a portrait
 _SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
 
 
@@ -80,10 +81,13 @@ class Tracker:
         inside = draw_box(prompt.box, shape) if prompt.box else np.zeros(shape, bool)
         close_up = self.close_up(prompt.position, inside)
         if prompt.box:
-            add = prompt.add or (spread_points(inside, 1) if inside.mean() > _LARGE_BOX else ())
-            candidates = close_up.decode(add, prompt.remove, prompt.box)
+            candidates = close_up.decode(prompt.add, prompt.remove, prompt.box)
+            if not prompt.add and inside.mean() > _LARGE_BOX:
+                x, y, width, height = prompt.box
+                spine = [(x + width / 2, y + depth * height) for depth in _SPINE]
+                candidates += close_up.decode(spine, prompt.remove, prompt.box)
             candidates = [c for c in candidates if not _surrounds(c.mask, inside)] or candidates
-            best = max(candidates, key=lambda c: c.quality + 2 * iou(draw_box(box_around(c.mask), shape), inside))
+            best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
             return np.where(inside, best.logits, -CERTAIN)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
 
@@ -220,6 +224,12 @@ class _Trail:
             return rough
         regions = touched_regions(rough, self._mask)
         return regions if regions.sum() > 0.7 * self._mask.sum() else regions | self._mask
+
+
+def _rate_in_box(candidate: Candidate, box: Mask) -> float:
+    """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
+    fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
+    return candidate.quality + 2 * fit + 2 * iou(candidate.logits > 1, candidate.logits > -1)
 
 
 def _surrounds(mask: Mask, box: Mask) -> bool:
