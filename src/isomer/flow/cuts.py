@@ -75,6 +75,12 @@ def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
     """Whether two RGB images of one size differ only by the noise of compression."""
     if cv2.norm(first[::16], second[::16], cv2.NORM_INF) > 8 * _MAX_NOISE:  # decides most frames in little time
         return False
+    middle = len(first) // (2 * _BLOCK) * _BLOCK
+    strip = slice(middle, middle + 16 * _BLOCK)  # decides most frames of somebody who talks
+    return _has_same_means(first[strip], second[strip]) and _has_same_means(first, second)
+
+
+def _has_same_means(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
     size = (max(1, first.shape[1] // _BLOCK), max(1, first.shape[0] // _BLOCK))
     first_means, second_means = (cv2.resize(image, size, interpolation=cv2.INTER_AREA) for image in (first, second))
     return cv2.norm(first_means, second_means, cv2.NORM_INF) <= _MAX_NOISE

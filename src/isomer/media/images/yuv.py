@@ -33,9 +33,9 @@ def to_yuv420(image: Pixels) -> VideoFrame:
         if alpha:
             cv2.extractChannel(image[rows], 3, alpha[0][rows])
         yuv = cv2.transform(cv2.cvtColor(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows], _TO_YUV)
-        luma[rows], *colors = cv2.split(yuv)
-        for plane, color in zip((blue[half_rows], red[half_rows]), colors, strict=True):
-            cv2.resize(color, plane.shape[::-1], plane, interpolation=cv2.INTER_AREA)
+        cv2.extractChannel(yuv, 0, luma[rows])
+        halved = cv2.resize(yuv, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
+        _, blue[half_rows], red[half_rows] = cv2.split(halved)
     return frame
 
 
