@@ -4,7 +4,6 @@ import cv2
 import numpy as np
 import pytest
 from edge_scene import KINDS, draw_edge_scene
-from matting import SAD
 from numpy.typing import NDArray
 
 from isomer.flow import DISFlow
@@ -134,9 +133,7 @@ def test_a_matte_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     ramp = np.clip(2 * probability - np.float32(0.5), 0, 1)
     errors = []
     for alpha in (ramp, estimate_alpha(exposed.image, probability)):
-        measure = SAD()
-        measure.step(alpha, exposed.alpha, region)
-        errors.append(measure.result())
+        errors.append(np.abs(alpha - exposed.alpha)[region].sum())
     assert errors[1] < 0.75 * errors[0]
 
 
