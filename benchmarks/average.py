@@ -13,6 +13,7 @@ from pathlib import Path
 import torch
 
 from isomer.model.checkpoint import load_checkpoint, save_model
+from isomer.recipes.arguments import run_recipe
 
 
 def main() -> None:
@@ -36,4 +37,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

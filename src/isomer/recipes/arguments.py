@@ -1,13 +1,28 @@
-"""Command line of the trainings of the small networks beside the main one."""
+"""What the command lines of the recipes share."""
 
 from __future__ import annotations
 
 import argparse
+import sys
+from collections.abc import Callable
 from pathlib import Path
 
 from isomer.datasets.images import pair_with_masks
 from isomer.datasets.layouts import find_sequences
 from isomer.datasets.sequences import VideoSequence
+from isomer.errors import InputError, brief
+
+
+def run_recipe(main: Callable[[], None]) -> None:
+    """Run the command of a recipe; bad input ends it with one line and exit code 2."""
+    try:
+        main()
+    except InputError as error:
+        print(error, file=sys.stderr)
+        sys.exit(2)
+    except OSError as error:
+        print(f"{brief(error)}; check the path", file=sys.stderr)
+        sys.exit(2)
 
 
 def create_parser(docstring: str | None, steps: int) -> argparse.ArgumentParser:

@@ -16,6 +16,8 @@ import numpy as np
 import onnx
 from onnx import TensorProto, helper, numpy_helper
 
+from isomer.recipes.arguments import run_recipe
+
 _RESNET = "model.backbone.conv_encoder.model"
 _BLOCKS = (3, 4, 6, 3)  # in each stage of ResNet-50
 _LAYERS, _HEADS, _WIDTH = 6, 8, 256
@@ -118,4 +120,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

@@ -22,6 +22,7 @@ from isomer.media import open_frames
 from isomer.media.images.files import write_image
 from isomer.networks.detector import Detector
 from isomer.networks.sam2 import Sam2
+from isomer.recipes.arguments import run_recipe
 from isomer.synthetic.scene import Image
 from isomer.tracking.close_up import Candidate, CloseUp, place_window
 from isomer.tracking.geometry import box_around, coverage, draw_box
@@ -133,4 +134,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

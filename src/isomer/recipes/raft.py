@@ -20,6 +20,7 @@ from torch import Tensor, nn
 from torch.export import Dim
 
 from isomer.errors import InputError
+from isomer.recipes.arguments import run_recipe
 from isomer.runtime.conversion import export_onnx, remove_debug_info, write_onnx
 from isomer.weights import BUNDLED_WEIGHTS
 
@@ -310,4 +311,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

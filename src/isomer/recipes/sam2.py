@@ -18,6 +18,7 @@ from transformers import Sam2VideoConfig, Sam2VideoModel
 from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
 from isomer.networks.sam2 import MASK_SIDE, SIDE
+from isomer.recipes.arguments import run_recipe
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
 
 NOTICE = (
@@ -183,4 +184,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

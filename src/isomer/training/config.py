@@ -331,6 +331,8 @@ def _describe_first(error: ValidationError) -> str:
         return f"{name}: unknown key; " + (f"did you mean {proposal}?" if proposal else "remove it")
     if problem["type"] == "missing":
         return f"{name}: missing; add it"
+    if problem["type"] == "value_error" and isinstance(problem["input"], dict):  # keys of a section that disagree
+        return f"{name}: {problem['msg'].removeprefix('Value error, ')}; change one of them"
     value = brief(json.dumps(problem["input"], default=str))
     return f"{name}: {reword_pydantic(problem['msg'])}, not {value}; correct it"
 

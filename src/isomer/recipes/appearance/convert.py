@@ -15,6 +15,7 @@ from safetensors.torch import load_file
 from torch.export import Dim
 
 from isomer.recipes.appearance.network import DETAIL, PATCH, AppearanceNetwork, convert_published
+from isomer.recipes.arguments import run_recipe
 from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
 
 NOTICE = (
@@ -59,4 +60,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

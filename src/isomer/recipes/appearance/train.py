@@ -29,7 +29,7 @@ from isomer.flow import DISFlow, Flow, flow_to_image
 from isomer.media.images.files import read_image
 from isomer.networks.appearance import create_inputs
 from isomer.recipes.appearance.network import DINOv2Small, ObjectHead, convert_published, scale_details
-from isomer.recipes.arguments import create_parser, list_videos
+from isomer.recipes.arguments import create_parser, list_videos, run_recipe
 from isomer.synthetic.cutout_images import CutoutFolder
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
@@ -170,4 +170,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

@@ -14,6 +14,7 @@ import torch
 from safetensors.torch import load_file
 from torch.export import Dim
 
+from isomer.recipes.arguments import run_recipe
 from isomer.recipes.corrections.network import GUIDES, CorrectionNetwork
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 
@@ -50,4 +51,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

@@ -23,7 +23,7 @@ from isomer.datasets.sequences import VideoSequence
 from isomer.files import atomic_path
 from isomer.model.zoo import create_model
 from isomer.process_settings import keep_freed_memory
-from isomer.recipes.arguments import create_parser, list_images, list_videos
+from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
 from isomer.recipes.corrections.network import CorrectionNetwork
 from isomer.recipes.corrections.samples import GRID, View, ViewSampler, click_errors
 from isomer.runtime import create_backend
@@ -148,4 +148,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)

@@ -27,7 +27,7 @@ from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
 from isomer.process_settings import keep_freed_memory
-from isomer.recipes.arguments import create_parser, list_images, list_videos
+from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
 from isomer.recipes.detail.convert import export_detail
 from isomer.recipes.detail.network import DetailNetwork
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
@@ -115,14 +115,15 @@ def main() -> None:
     parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/detail.safetensors")
     parser.add_argument("--prune", type=float, metavar="TOLERANCE", help="prune them first, as isomer prune does")
     arguments = parser.parse_args()
+    files, videos = list_images(parser, arguments), list_videos(arguments)
     keep_freed_memory()
     torch.manual_seed(0)
     rng = np.random.default_rng(0)
     predict = ImagePredictor(rng)
-    images = [predict(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
+    images = [predict(read_image(image), read_image_mask(mask)) for image, mask in files]
     # The models were trained on these videos; at small sizes they make about the errors that they make on others.
     weak = Segmenter(size=192, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=256, edges="map")
-    frames = [frame for video in list_videos(arguments) for model in weak for frame in predict_video(video, model, rng)]
+    frames = [frame for video in videos for model in weak for frame in predict_video(video, model, rng)]
     sampler, network = CloseUpSampler(images, frames), create_network(arguments.init)
     inputs = [to_inputs([sampler(rng, _SIDES[-1])]) for _ in range(_PRUNING)]
     if arguments.prune:
@@ -133,4 +134,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    run_recipe(main)
