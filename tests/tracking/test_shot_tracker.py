@@ -93,6 +93,13 @@ def test_the_object_at_a_point_takes_three_readings_of_the_video(color_sam, tmp_
     assert 3 * 48 <= read.call_count <= 3 * 48 + 2  # opening the video reads two frames
 
 
+def test_the_search_in_the_frame_of_a_prompt_begins_at_its_mask():
+    tracker, logits = Mock(), 20 - np.arange(100, dtype=np.float32)[None]
+    tracker.close_up.return_value.find.return_value.logits = logits
+    _Trail(tracker, {0: Reference(logits, None, is_exact=False)}).advance(0, np.zeros(logits.shape, bool))
+    assert np.array_equal(tracker.close_up.call_args_list[0].args[1], logits > 0)
+
+
 @pytest.mark.parametrize(("areas", "is_tracked"), [((2, 6, 18, 50), True), ((2, 2, 45, 50), False)])
 def test_object_that_suddenly_grows_is_tracked_only_while_the_maps_contain_it(areas, is_tracked):
     tracker, ramp = Mock(), np.arange(100, dtype=np.float32)[None]

@@ -188,7 +188,8 @@ class _Trail:
         if reference and reference.is_exact:
             self._mask, self._memory = reference.logits > 0, None
             return reference.logits
-        logits = self._find(position, rough)
+        # In a whole frame, SAM 2 may take the dancer beside it for the object.
+        logits = self._find(position, reference.logits > 0 if reference and not rough.any() else rough)
         corrected = _enforce(clicks, logits, rough)
         if not np.array_equal(corrected > 0, logits > 0) and (corrected > 0).any():
             memory = self._tracker.close_up(position, corrected > 0).memorize(corrected)
