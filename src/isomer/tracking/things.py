@@ -43,6 +43,7 @@ _SAMPLE_INTERVAL = 36  # frames between two in which things are detected
 _MIN_SAMPLES = 3
 _MIN_LINK = 0.2  # similarity of two sightings of one thing
 _PEER = 0.3  # weight of a main thing, as a fraction of the largest
+_CROWD = 4  # things at rest from which on they are no partners who pause
 _BYSTANDER = 0.1  # the same for a thing that gets an ID
 _MIN_ITEM = 0.02  # area of a box that is worth tracking with a person, as a fraction of the person's
 _MAX_BYSTANDERS = 6  # of a shot; tracking each takes as long as the main thing
@@ -143,6 +144,8 @@ def select_main(things: Sequence[Thing]) -> list[Thing]:
     if not things:
         return []
     first, others = things[0], [thing for thing in things[1:] if thing.is_certain]
+    audience = _find_audience(others, first)
+    others = [thing for thing in others if thing not in audience]
     main = [first, *(thing for thing in others if _is_peer(thing, first))]
     for thing in others:
         is_alone = not any(thing.pair_boxes(other) for other in main)
@@ -167,6 +170,14 @@ def overlap(box: Box, other: Box) -> float:
     """Return the fraction of a box that is inside another."""
     sides = (min(box[n] + box[n + 2], other[n] + other[n + 2]) - max(box[n], other[n]) for n in (0, 1))
     return float(np.prod([max(side, 0) for side in sides])) / max(box[2] * box[3], 1e-9)
+
+
+def _find_audience(things: Sequence[Thing], first: Thing) -> list[Thing]:
+    """Return those of its kind that rest while the first thing moves, if they are many: a crowd, parked cars."""
+    resting = [
+        thing for thing in things if kind_of(thing.name) == kind_of(first.name) and thing.motion < first.motion / 2
+    ]
+    return resting if first.motion > 0.5 and len(resting) >= _CROWD else []
 
 
 def _is_peer(thing: Thing, first: Thing) -> bool:
