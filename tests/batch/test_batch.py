@@ -484,12 +484,11 @@ def test_a_batch_that_cannot_start_leaves_nothing(
         ("in/a.mp4", ["--address", "auto"], True),
         ("in/a.mp4", ["--cpus", "1"], True),
         ("in", [], True),
-        ("in", ["--workers", "1"], False),
-        ("in", ["--workers", "1", "--shard", "24"], False),
-        ("in", ["--workers", "1", "--retries", "5"], True),
+        ("in/a.mp4", ["--workers", "1"], False),
+        ("in", ["--workers", "1"], True),
     ],
 )
-def test_one_video_or_worker_needs_ray_only_on_request(
+def test_one_video_needs_ray_only_on_request(
     videos: str, options: list[str], uses_ray: bool, tree: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     runners = []

@@ -60,9 +60,9 @@ def segment_batch(
     """Segment many videos. The same call resumes a batch that was interrupted.
 
     A video that cannot be segmented does not stop the others. With Ray, several workers segment videos in parallel, and
-    a video whose worker crashes is started again, `retries` times. One worker, or one video without shards, runs in
-    this process, unless `resources` has an `address`, or other `cpus` or `retries` than the default. On a cluster all
-    paths must mean the same on all machines.
+    a video whose worker crashes is started again, `retries` times. One video without shards runs in this process,
+    unless `resources` has an `address`, or other `cpus` or `retries` than the default. On a cluster all paths must mean
+    the same on all machines.
 
     Args:
         inputs: Videos, folders, patterns and lists; see `isomer.batch.inputs.find_videos`.
@@ -80,7 +80,7 @@ def segment_batch(
     settings, resources = settings or BatchOptions(), resources or Resources()
     warn_unused_options(settings, [OUTPUT_FORMATS[name] for name in settings.formats])
     videos = find_videos(inputs, output)
-    if resources.address is not None or (resources.workers and _is_parallel(len(videos), settings, resources)):
+    if resources.address is not None or ((resources.workers or 1) > 1 and _has_several_tasks(len(videos), settings)):
         require("several workers", "cluster", "ray")
     output = Path(output).absolute()
     with lock_folder(output):
@@ -107,20 +107,19 @@ def segment_batch(
     )
 
 
-def _is_parallel(video_count: int, settings: BatchOptions, resources: Resources) -> bool:
-    """Whether a second worker is allowed and can get a task."""
-    return resources.workers != 1 and (video_count > 1 or settings.shard > 0)
+def _has_several_tasks(video_count: int, settings: BatchOptions) -> bool:
+    """Whether there is work for a second worker, or for one that replaces a worker that has crashed."""
+    return video_count > 1 or settings.shard > 0
 
 
 def _choose_workers(
     video_count: int, settings: BatchOptions, resources: Resources
 ) -> AbstractContextManager[Callable[[TaskQueue], None]]:
     """Return the workers of Ray if it is installed and of use, else this process; see `start_workers`."""
-    is_parallel = _is_parallel(video_count, settings, resources)
     has_ray_options = replace(resources, workers=None) != Resources()
-    if find_spec("ray") is not None and (is_parallel or has_ray_options):
+    if find_spec("ray") is not None and (_has_several_tasks(video_count, settings) or has_ray_options):
         return start_workers(settings, resources)
-    if is_parallel and video_count > 1:
+    if video_count > 1 and resources.workers != 1:
         _log.info("one video after the other; for several at a time, %s", how_to_install("cluster"))
     return nullcontext(partial(_run_here, settings))
 
