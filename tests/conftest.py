@@ -3,6 +3,7 @@ from __future__ import annotations
 import gc
 import math
 import os
+import signal
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -42,6 +43,7 @@ def pytest_configure() -> None:
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
     os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it, and tests send it
     with suppress(ImportError):
         import isomer.runtime.openvino_core  # noqa: F401
 
