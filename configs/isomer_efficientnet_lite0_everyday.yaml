@@ -2,8 +2,8 @@
 #   python -m isomer.recipes.label_clips data/clips data/video/clips   # look at its sheet, and exclude what is wrong
 #   isomer train configs/isomer_efficientnet_lite0_everyday.yaml data.root=data model.init=before.safetensors
 #   cp runs/isomer_efficientnet_lite0_everyday/last.safetensors everyday.safetensors
-#   python benchmarks/average.py before.safetensors everyday.safetensors everyday.safetensors --bias=-0.4 --half -o mean.safetensors
-# The new weights count twice. They take more of what joins an object, which the bias offsets.
+#   python benchmarks/average.py before.safetensors everyday.safetensors everyday.safetensors everyday.safetensors --half -o mean.safetensors
+# The new weights count three times.
 output: runs/isomer_efficientnet_lite0_everyday
 log_every: 10
 save_every: 25
@@ -51,12 +51,12 @@ data:
   drop_appearance: 0.02
   workers: 0
 optimizer:
-  steps: 2200
+  steps: 1850
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
   learning_rate: 4e-4
   encoder_learning_rate: 1.3e-4
   warmup: 30
   schedule: trapezoid
-  decay: 550
+  decay: 400
 loss:
   boundary: 1.0

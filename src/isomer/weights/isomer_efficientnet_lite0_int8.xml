@@ -446,7 +446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="28" name="Constant_715442" type="Const" version="opset1">
+		<layer id="28" name="Constant_715446" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 16, 1, 1" offset="7040" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -457,7 +457,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="29" name="Convert_715443" type="Convert" version="opset1">
+		<layer id="29" name="Convert_715447" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -476,7 +476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="30" name="Constant_715444" type="Const" version="opset1">
+		<layer id="30" name="Constant_715448" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="8576" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -679,7 +679,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="41" name="Constant_715446" type="Const" version="opset1">
+		<layer id="41" name="Constant_715450" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="10112" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -691,7 +691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="42" name="Convert_715447" type="Convert" version="opset1">
+		<layer id="42" name="Convert_715451" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -712,7 +712,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="43" name="Constant_715448" type="Const" version="opset1">
+		<layer id="43" name="Constant_715452" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="10976" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -880,7 +880,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="54" name="Constant_715450" type="Const" version="opset1">
+		<layer id="54" name="Constant_715454" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 96, 1, 1" offset="11752" size="2304" />
 			<output>
 				<port id="0" precision="I8">
@@ -891,7 +891,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="55" name="Convert_715451" type="Convert" version="opset1">
+		<layer id="55" name="Convert_715455" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -910,7 +910,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="56" name="Constant_715452" type="Const" version="opset1">
+		<layer id="56" name="Constant_715456" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="14056" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1054,7 +1054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="66" name="Constant_715454" type="Const" version="opset1">
+		<layer id="66" name="Constant_715458" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 24, 1, 1" offset="14256" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1065,7 +1065,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="67" name="Convert_715455" type="Convert" version="opset1">
+		<layer id="67" name="Convert_715459" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1084,7 +1084,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="68" name="Constant_715456" type="Const" version="opset1">
+		<layer id="68" name="Constant_715460" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1" offset="17712" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1287,7 +1287,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="79" name="Constant_715458" type="Const" version="opset1">
+		<layer id="79" name="Constant_715462" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 1, 1, 3, 3" offset="20016" size="1296" />
 			<output>
 				<port id="0" precision="I8">
@@ -1299,7 +1299,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="80" name="Convert_715459" type="Convert" version="opset1">
+		<layer id="80" name="Convert_715463" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1320,7 +1320,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="81" name="Constant_715460" type="Const" version="opset1">
+		<layer id="81" name="Constant_715464" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="21312" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1488,7 +1488,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="92" name="Constant_715462" type="Const" version="opset1">
+		<layer id="92" name="Constant_715466" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 144, 1, 1" offset="22464" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1499,7 +1499,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="93" name="Convert_715463" type="Convert" version="opset1">
+		<layer id="93" name="Convert_715467" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1518,7 +1518,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="94" name="Constant_715464" type="Const" version="opset1">
+		<layer id="94" name="Constant_715468" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="25920" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1734,7 +1734,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="110" name="Constant_715466" type="Const" version="opset1">
+		<layer id="110" name="Constant_715470" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 24, 1, 1" offset="26128" size="3456" />
 			<output>
 				<port id="0" precision="I8">
@@ -1745,7 +1745,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Convert_715467" type="Convert" version="opset1">
+		<layer id="111" name="Convert_715471" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1764,7 +1764,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="Constant_715468" type="Const" version="opset1">
+		<layer id="112" name="Constant_715472" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1" offset="29584" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1967,7 +1967,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="123" name="Constant_715470" type="Const" version="opset1">
+		<layer id="123" name="Constant_715474" type="Const" version="opset1">
 			<data element_type="i8" shape="144, 1, 1, 5, 5" offset="31888" size="3600" />
 			<output>
 				<port id="0" precision="I8">
@@ -1979,7 +1979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="124" name="Convert_715471" type="Convert" version="opset1">
+		<layer id="124" name="Convert_715475" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2000,7 +2000,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_715472" type="Const" version="opset1">
+		<layer id="125" name="Constant_715476" type="Const" version="opset1">
 			<data element_type="f32" shape="144, 1, 1, 1, 1" offset="35488" size="576" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2168,7 +2168,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="136" name="Constant_715474" type="Const" version="opset1">
+		<layer id="136" name="Constant_715478" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 144, 1, 1" offset="36640" size="5760" />
 			<output>
 				<port id="0" precision="I8">
@@ -2179,7 +2179,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="137" name="Convert_715475" type="Convert" version="opset1">
+		<layer id="137" name="Convert_715479" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2198,7 +2198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="138" name="Constant_715476" type="Const" version="opset1">
+		<layer id="138" name="Constant_715480" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="42400" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2342,7 +2342,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="148" name="Constant_715478" type="Const" version="opset1">
+		<layer id="148" name="Constant_715482" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 40, 1, 1" offset="42728" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -2353,7 +2353,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="149" name="Convert_715479" type="Convert" version="opset1">
+		<layer id="149" name="Convert_715483" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2372,7 +2372,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="150" name="Constant_715480" type="Const" version="opset1">
+		<layer id="150" name="Constant_715484" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1" offset="52328" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2575,7 +2575,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="161" name="Constant_715482" type="Const" version="opset1">
+		<layer id="161" name="Constant_715486" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 1, 1, 5, 5" offset="56168" size="6000" />
 			<output>
 				<port id="0" precision="I8">
@@ -2587,7 +2587,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="Convert_715483" type="Convert" version="opset1">
+		<layer id="162" name="Convert_715487" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2608,7 +2608,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="163" name="Constant_715484" type="Const" version="opset1">
+		<layer id="163" name="Constant_715488" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="62168" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2776,7 +2776,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="174" name="Constant_715486" type="Const" version="opset1">
+		<layer id="174" name="Constant_715490" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 240, 1, 1" offset="64088" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -2787,7 +2787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="175" name="Convert_715487" type="Convert" version="opset1">
+		<layer id="175" name="Convert_715491" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2806,7 +2806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="176" name="Constant_715488" type="Const" version="opset1">
+		<layer id="176" name="Constant_715492" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="73688" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3022,7 +3022,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="192" name="Constant_715490" type="Const" version="opset1">
+		<layer id="192" name="Constant_715494" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 40, 1, 1" offset="74024" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -3033,7 +3033,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="193" name="Convert_715491" type="Convert" version="opset1">
+		<layer id="193" name="Convert_715495" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3052,7 +3052,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="194" name="Constant_715492" type="Const" version="opset1">
+		<layer id="194" name="Constant_715496" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1" offset="83624" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3255,7 +3255,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="205" name="Constant_715494" type="Const" version="opset1">
+		<layer id="205" name="Constant_715498" type="Const" version="opset1">
 			<data element_type="i8" shape="240, 1, 1, 3, 3" offset="87464" size="2160" />
 			<output>
 				<port id="0" precision="I8">
@@ -3267,7 +3267,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="206" name="Convert_715495" type="Convert" version="opset1">
+		<layer id="206" name="Convert_715499" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3288,7 +3288,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="207" name="Constant_715496" type="Const" version="opset1">
+		<layer id="207" name="Constant_715500" type="Const" version="opset1">
 			<data element_type="f32" shape="240, 1, 1, 1, 1" offset="89624" size="960" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3456,7 +3456,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="218" name="Constant_715498" type="Const" version="opset1">
+		<layer id="218" name="Constant_715502" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 240, 1, 1" offset="91544" size="19200" />
 			<output>
 				<port id="0" precision="I8">
@@ -3467,7 +3467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="219" name="Convert_715499" type="Convert" version="opset1">
+		<layer id="219" name="Convert_715503" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3486,7 +3486,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="220" name="Constant_715500" type="Const" version="opset1">
+		<layer id="220" name="Constant_715504" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="110744" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3630,7 +3630,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="230" name="Constant_715502" type="Const" version="opset1">
+		<layer id="230" name="Constant_715506" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 80, 1, 1" offset="111392" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -3641,7 +3641,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="231" name="Convert_715503" type="Convert" version="opset1">
+		<layer id="231" name="Convert_715507" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3660,7 +3660,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="232" name="Constant_715504" type="Const" version="opset1">
+		<layer id="232" name="Constant_715508" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="149792" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3863,7 +3863,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="243" name="Constant_715506" type="Const" version="opset1">
+		<layer id="243" name="Constant_715510" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="157472" size="4320" />
 			<output>
 				<port id="0" precision="I8">
@@ -3875,7 +3875,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="244" name="Convert_715507" type="Convert" version="opset1">
+		<layer id="244" name="Convert_715511" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3896,7 +3896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="245" name="Constant_715508" type="Const" version="opset1">
+		<layer id="245" name="Constant_715512" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="161792" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4064,7 +4064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="256" name="Constant_715510" type="Const" version="opset1">
+		<layer id="256" name="Constant_715514" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 480, 1, 1" offset="165632" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -4075,7 +4075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="257" name="Convert_715511" type="Convert" version="opset1">
+		<layer id="257" name="Convert_715515" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4094,7 +4094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="258" name="Constant_715512" type="Const" version="opset1">
+		<layer id="258" name="Constant_715516" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="204032" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4310,7 +4310,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="274" name="Constant_715514" type="Const" version="opset1">
+		<layer id="274" name="Constant_715518" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 80, 1, 1" offset="204688" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -4321,7 +4321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="275" name="Convert_715515" type="Convert" version="opset1">
+		<layer id="275" name="Convert_715519" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4340,7 +4340,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="276" name="Constant_715516" type="Const" version="opset1">
+		<layer id="276" name="Constant_715520" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="243088" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4543,7 +4543,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="287" name="Constant_715518" type="Const" version="opset1">
+		<layer id="287" name="Constant_715522" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 3, 3" offset="250768" size="4320" />
 			<output>
 				<port id="0" precision="I8">
@@ -4555,7 +4555,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="288" name="Convert_715519" type="Convert" version="opset1">
+		<layer id="288" name="Convert_715523" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4576,7 +4576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="289" name="Constant_715520" type="Const" version="opset1">
+		<layer id="289" name="Constant_715524" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="255088" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4744,7 +4744,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="300" name="Constant_715522" type="Const" version="opset1">
+		<layer id="300" name="Constant_715526" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 480, 1, 1" offset="258928" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -4755,7 +4755,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="301" name="Convert_715523" type="Convert" version="opset1">
+		<layer id="301" name="Convert_715527" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4774,7 +4774,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="302" name="Constant_715524" type="Const" version="opset1">
+		<layer id="302" name="Constant_715528" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="297328" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4990,7 +4990,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="318" name="Constant_715526" type="Const" version="opset1">
+		<layer id="318" name="Constant_715530" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 80, 1, 1" offset="297984" size="38400" />
 			<output>
 				<port id="0" precision="I8">
@@ -5001,7 +5001,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Convert_715527" type="Convert" version="opset1">
+		<layer id="319" name="Convert_715531" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5020,7 +5020,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Constant_715528" type="Const" version="opset1">
+		<layer id="320" name="Constant_715532" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="336384" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5223,7 +5223,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="331" name="Constant_715530" type="Const" version="opset1">
+		<layer id="331" name="Constant_715534" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="344064" size="12000" />
 			<output>
 				<port id="0" precision="I8">
@@ -5235,7 +5235,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="332" name="Convert_715531" type="Convert" version="opset1">
+		<layer id="332" name="Convert_715535" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5256,7 +5256,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="333" name="Constant_715532" type="Const" version="opset1">
+		<layer id="333" name="Constant_715536" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="356064" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5424,7 +5424,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="344" name="Constant_715534" type="Const" version="opset1">
+		<layer id="344" name="Constant_715538" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 480, 1, 1" offset="359904" size="53760" />
 			<output>
 				<port id="0" precision="I8">
@@ -5435,7 +5435,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="345" name="Convert_715535" type="Convert" version="opset1">
+		<layer id="345" name="Convert_715539" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5454,7 +5454,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="346" name="Constant_715536" type="Const" version="opset1">
+		<layer id="346" name="Constant_715540" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="413664" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5598,7 +5598,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="356" name="Constant_715538" type="Const" version="opset1">
+		<layer id="356" name="Constant_715542" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 112, 1, 1" offset="414568" size="75264" />
 			<output>
 				<port id="0" precision="I8">
@@ -5609,7 +5609,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="357" name="Convert_715539" type="Convert" version="opset1">
+		<layer id="357" name="Convert_715543" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5628,7 +5628,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="358" name="Constant_715540" type="Const" version="opset1">
+		<layer id="358" name="Constant_715544" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1" offset="489832" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5831,7 +5831,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="369" name="Constant_715542" type="Const" version="opset1">
+		<layer id="369" name="Constant_715546" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="500584" size="16800" />
 			<output>
 				<port id="0" precision="I8">
@@ -5843,7 +5843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="370" name="Convert_715543" type="Convert" version="opset1">
+		<layer id="370" name="Convert_715547" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5864,7 +5864,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="371" name="Constant_715544" type="Const" version="opset1">
+		<layer id="371" name="Constant_715548" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="517384" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6032,7 +6032,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="382" name="Constant_715546" type="Const" version="opset1">
+		<layer id="382" name="Constant_715550" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 672, 1, 1" offset="522760" size="75264" />
 			<output>
 				<port id="0" precision="I8">
@@ -6043,7 +6043,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="383" name="Convert_715547" type="Convert" version="opset1">
+		<layer id="383" name="Convert_715551" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6062,7 +6062,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="384" name="Constant_715548" type="Const" version="opset1">
+		<layer id="384" name="Constant_715552" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="598024" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6278,7 +6278,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="400" name="Constant_715550" type="Const" version="opset1">
+		<layer id="400" name="Constant_715554" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 112, 1, 1" offset="598936" size="75264" />
 			<output>
 				<port id="0" precision="I8">
@@ -6289,7 +6289,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="401" name="Convert_715551" type="Convert" version="opset1">
+		<layer id="401" name="Convert_715555" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6308,7 +6308,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="402" name="Constant_715552" type="Const" version="opset1">
+		<layer id="402" name="Constant_715556" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1" offset="674200" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6511,7 +6511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="413" name="Constant_715554" type="Const" version="opset1">
+		<layer id="413" name="Constant_715558" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="684952" size="16800" />
 			<output>
 				<port id="0" precision="I8">
@@ -6523,7 +6523,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="414" name="Convert_715555" type="Convert" version="opset1">
+		<layer id="414" name="Convert_715559" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6544,7 +6544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="415" name="Constant_715556" type="Const" version="opset1">
+		<layer id="415" name="Constant_715560" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="701752" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6712,7 +6712,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="426" name="Constant_715558" type="Const" version="opset1">
+		<layer id="426" name="Constant_715562" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 672, 1, 1" offset="707128" size="75264" />
 			<output>
 				<port id="0" precision="I8">
@@ -6723,7 +6723,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="427" name="Convert_715559" type="Convert" version="opset1">
+		<layer id="427" name="Convert_715563" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6742,7 +6742,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="428" name="Constant_715560" type="Const" version="opset1">
+		<layer id="428" name="Constant_715564" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="782392" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6958,7 +6958,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="444" name="Constant_715562" type="Const" version="opset1">
+		<layer id="444" name="Constant_715566" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 112, 1, 1" offset="783304" size="75264" />
 			<output>
 				<port id="0" precision="I8">
@@ -6969,7 +6969,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Convert_715563" type="Convert" version="opset1">
+		<layer id="445" name="Convert_715567" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6988,7 +6988,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="Constant_715564" type="Const" version="opset1">
+		<layer id="446" name="Constant_715568" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1" offset="858568" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7191,7 +7191,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="457" name="Constant_715566" type="Const" version="opset1">
+		<layer id="457" name="Constant_715570" type="Const" version="opset1">
 			<data element_type="i8" shape="672, 1, 1, 5, 5" offset="869320" size="16800" />
 			<output>
 				<port id="0" precision="I8">
@@ -7203,7 +7203,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="458" name="Convert_715567" type="Convert" version="opset1">
+		<layer id="458" name="Convert_715571" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7224,7 +7224,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="459" name="Constant_715568" type="Const" version="opset1">
+		<layer id="459" name="Constant_715572" type="Const" version="opset1">
 			<data element_type="f32" shape="672, 1, 1, 1, 1" offset="886120" size="2688" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7392,7 +7392,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="470" name="Constant_715570" type="Const" version="opset1">
+		<layer id="470" name="Constant_715574" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 672, 1, 1" offset="891496" size="129024" />
 			<output>
 				<port id="0" precision="I8">
@@ -7403,7 +7403,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="471" name="Convert_715571" type="Convert" version="opset1">
+		<layer id="471" name="Convert_715575" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7422,7 +7422,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="472" name="Constant_715572" type="Const" version="opset1">
+		<layer id="472" name="Constant_715576" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="1020520" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7566,7 +7566,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="482" name="Constant_715574" type="Const" version="opset1">
+		<layer id="482" name="Constant_715578" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 192, 1, 1" offset="1022064" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -7577,7 +7577,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="483" name="Convert_715575" type="Convert" version="opset1">
+		<layer id="483" name="Convert_715579" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7596,7 +7596,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="484" name="Constant_715576" type="Const" version="opset1">
+		<layer id="484" name="Constant_715580" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1" offset="1243248" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7799,7 +7799,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="495" name="Constant_715578" type="Const" version="opset1">
+		<layer id="495" name="Constant_715582" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1261680" size="28800" />
 			<output>
 				<port id="0" precision="I8">
@@ -7811,7 +7811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="496" name="Convert_715579" type="Convert" version="opset1">
+		<layer id="496" name="Convert_715583" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7832,7 +7832,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="497" name="Constant_715580" type="Const" version="opset1">
+		<layer id="497" name="Constant_715584" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1290480" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8000,7 +8000,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="508" name="Constant_715582" type="Const" version="opset1">
+		<layer id="508" name="Constant_715586" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 1152, 1, 1" offset="1299696" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -8011,7 +8011,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="Convert_715583" type="Convert" version="opset1">
+		<layer id="509" name="Convert_715587" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8030,7 +8030,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="510" name="Constant_715584" type="Const" version="opset1">
+		<layer id="510" name="Constant_715588" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="1520880" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8246,7 +8246,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="526" name="Constant_715586" type="Const" version="opset1">
+		<layer id="526" name="Constant_715590" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 192, 1, 1" offset="1522432" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -8257,7 +8257,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="527" name="Convert_715587" type="Convert" version="opset1">
+		<layer id="527" name="Convert_715591" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8276,7 +8276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="528" name="Constant_715588" type="Const" version="opset1">
+		<layer id="528" name="Constant_715592" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1" offset="1743616" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8479,7 +8479,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="539" name="Constant_715590" type="Const" version="opset1">
+		<layer id="539" name="Constant_715594" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="1762048" size="28800" />
 			<output>
 				<port id="0" precision="I8">
@@ -8491,7 +8491,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="540" name="Convert_715591" type="Convert" version="opset1">
+		<layer id="540" name="Convert_715595" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8512,7 +8512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="541" name="Constant_715592" type="Const" version="opset1">
+		<layer id="541" name="Constant_715596" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="1790848" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8680,7 +8680,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="552" name="Constant_715594" type="Const" version="opset1">
+		<layer id="552" name="Constant_715598" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 1152, 1, 1" offset="1800064" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -8691,7 +8691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="553" name="Convert_715595" type="Convert" version="opset1">
+		<layer id="553" name="Convert_715599" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8710,7 +8710,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="554" name="Constant_715596" type="Const" version="opset1">
+		<layer id="554" name="Constant_715600" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="2021248" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8926,7 +8926,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="570" name="Constant_715598" type="Const" version="opset1">
+		<layer id="570" name="Constant_715602" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 192, 1, 1" offset="2022800" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -8937,7 +8937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="571" name="Convert_715599" type="Convert" version="opset1">
+		<layer id="571" name="Convert_715603" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8956,7 +8956,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="572" name="Constant_715600" type="Const" version="opset1">
+		<layer id="572" name="Constant_715604" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1" offset="2243984" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9159,7 +9159,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="583" name="Constant_715602" type="Const" version="opset1">
+		<layer id="583" name="Constant_715606" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 1, 1, 5, 5" offset="2262416" size="28800" />
 			<output>
 				<port id="0" precision="I8">
@@ -9171,7 +9171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="584" name="Convert_715603" type="Convert" version="opset1">
+		<layer id="584" name="Convert_715607" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9192,7 +9192,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="585" name="Constant_715604" type="Const" version="opset1">
+		<layer id="585" name="Constant_715608" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2291216" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9360,7 +9360,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="596" name="Constant_715606" type="Const" version="opset1">
+		<layer id="596" name="Constant_715610" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 1152, 1, 1" offset="2300432" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -9371,7 +9371,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="597" name="Convert_715607" type="Convert" version="opset1">
+		<layer id="597" name="Convert_715611" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9390,7 +9390,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="598" name="Constant_715608" type="Const" version="opset1">
+		<layer id="598" name="Constant_715612" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="2521616" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9606,7 +9606,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="614" name="Constant_715610" type="Const" version="opset1">
+		<layer id="614" name="Constant_715614" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 192, 1, 1" offset="2523168" size="221184" />
 			<output>
 				<port id="0" precision="I8">
@@ -9617,7 +9617,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="615" name="Convert_715611" type="Convert" version="opset1">
+		<layer id="615" name="Convert_715615" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9636,7 +9636,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="Constant_715612" type="Const" version="opset1">
+		<layer id="616" name="Constant_715616" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1" offset="2744352" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9839,7 +9839,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="627" name="Constant_715614" type="Const" version="opset1">
+		<layer id="627" name="Constant_715618" type="Const" version="opset1">
 			<data element_type="i8" shape="1152, 1, 1, 3, 3" offset="2762784" size="10368" />
 			<output>
 				<port id="0" precision="I8">
@@ -9851,7 +9851,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="628" name="Convert_715615" type="Convert" version="opset1">
+		<layer id="628" name="Convert_715619" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9872,7 +9872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="629" name="Constant_715616" type="Const" version="opset1">
+		<layer id="629" name="Constant_715620" type="Const" version="opset1">
 			<data element_type="f32" shape="1152, 1, 1, 1, 1" offset="2773152" size="4608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10040,7 +10040,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="640" name="Constant_715618" type="Const" version="opset1">
+		<layer id="640" name="Constant_715622" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 1152, 1, 1" offset="2782368" size="368640" />
 			<output>
 				<port id="0" precision="I8">
@@ -10051,7 +10051,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="641" name="Convert_715619" type="Convert" version="opset1">
+		<layer id="641" name="Convert_715623" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10070,7 +10070,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="642" name="Constant_715620" type="Const" version="opset1">
+		<layer id="642" name="Constant_715624" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="3151008" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10637,7 +10637,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="678" name="Constant_715622" type="Const" version="opset1">
+		<layer id="678" name="Constant_715626" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 16, 1, 1" offset="3153584" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -10648,7 +10648,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Convert_715623" type="Convert" version="opset1">
+		<layer id="679" name="Convert_715627" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10667,7 +10667,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="680" name="Constant_715624" type="Const" version="opset1">
+		<layer id="680" name="Constant_715628" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="3154608" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10870,7 +10870,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="691" name="Constant_715626" type="Const" version="opset1">
+		<layer id="691" name="Constant_715630" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 1, 1, 3, 3" offset="3155632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -10882,7 +10882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="692" name="Convert_715627" type="Convert" version="opset1">
+		<layer id="692" name="Convert_715631" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10903,7 +10903,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Constant_715628" type="Const" version="opset1">
+		<layer id="693" name="Constant_715632" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="3156208" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11071,7 +11071,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="704" name="Constant_715630" type="Const" version="opset1">
+		<layer id="704" name="Constant_715634" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 64, 1, 1" offset="3156720" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -11082,7 +11082,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="705" name="Convert_715631" type="Convert" version="opset1">
+		<layer id="705" name="Convert_715635" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11101,7 +11101,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="706" name="Constant_715632" type="Const" version="opset1">
+		<layer id="706" name="Constant_715636" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="3158256" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11245,7 +11245,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="716" name="Constant_715634" type="Const" version="opset1">
+		<layer id="716" name="Constant_715638" type="Const" version="opset1">
 			<data element_type="i8" shape="120, 24, 1, 1" offset="3158456" size="2880" />
 			<output>
 				<port id="0" precision="I8">
@@ -11256,7 +11256,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="717" name="Convert_715635" type="Convert" version="opset1">
+		<layer id="717" name="Convert_715639" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11275,7 +11275,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="718" name="Constant_715636" type="Const" version="opset1">
+		<layer id="718" name="Constant_715640" type="Const" version="opset1">
 			<data element_type="f32" shape="120, 1, 1, 1" offset="3161336" size="480" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11478,7 +11478,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="729" name="Constant_715638" type="Const" version="opset1">
+		<layer id="729" name="Constant_715642" type="Const" version="opset1">
 			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="3163256" size="1080" />
 			<output>
 				<port id="0" precision="I8">
@@ -11490,7 +11490,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="730" name="Convert_715639" type="Convert" version="opset1">
+		<layer id="730" name="Convert_715643" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11511,7 +11511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="731" name="Constant_715640" type="Const" version="opset1">
+		<layer id="731" name="Constant_715644" type="Const" version="opset1">
 			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="3164336" size="480" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11679,7 +11679,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="742" name="Constant_715642" type="Const" version="opset1">
+		<layer id="742" name="Constant_715646" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 120, 1, 1" offset="3165296" size="2880" />
 			<output>
 				<port id="0" precision="I8">
@@ -11690,7 +11690,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Convert_715643" type="Convert" version="opset1">
+		<layer id="743" name="Convert_715647" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11709,7 +11709,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Constant_715644" type="Const" version="opset1">
+		<layer id="744" name="Constant_715648" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="3168176" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11925,7 +11925,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="760" name="Constant_715646" type="Const" version="opset1">
+		<layer id="760" name="Constant_715650" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 24, 1, 1" offset="3168376" size="2688" />
 			<output>
 				<port id="0" precision="I8">
@@ -11936,7 +11936,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="761" name="Convert_715647" type="Convert" version="opset1">
+		<layer id="761" name="Convert_715651" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11955,7 +11955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Constant_715648" type="Const" version="opset1">
+		<layer id="762" name="Constant_715652" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="3171064" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12158,7 +12158,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="773" name="Constant_715650" type="Const" version="opset1">
+		<layer id="773" name="Constant_715654" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 1, 1, 5, 5" offset="3172856" size="2800" />
 			<output>
 				<port id="0" precision="I8">
@@ -12170,7 +12170,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="774" name="Convert_715651" type="Convert" version="opset1">
+		<layer id="774" name="Convert_715655" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12191,7 +12191,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Constant_715652" type="Const" version="opset1">
+		<layer id="775" name="Constant_715656" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1, 1" offset="3175656" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12359,7 +12359,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="786" name="Constant_715654" type="Const" version="opset1">
+		<layer id="786" name="Constant_715658" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 112, 1, 1" offset="3176552" size="4480" />
 			<output>
 				<port id="0" precision="I8">
@@ -12370,7 +12370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="787" name="Convert_715655" type="Convert" version="opset1">
+		<layer id="787" name="Convert_715659" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12389,7 +12389,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="788" name="Constant_715656" type="Const" version="opset1">
+		<layer id="788" name="Constant_715660" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3181032" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12533,7 +12533,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="798" name="Constant_715658" type="Const" version="opset1">
+		<layer id="798" name="Constant_715662" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 40, 1, 1" offset="3181360" size="7680" />
 			<output>
 				<port id="0" precision="I8">
@@ -12544,7 +12544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="799" name="Convert_715659" type="Convert" version="opset1">
+		<layer id="799" name="Convert_715663" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12563,7 +12563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="800" name="Constant_715660" type="Const" version="opset1">
+		<layer id="800" name="Constant_715664" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="3189040" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12766,7 +12766,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="811" name="Constant_715662" type="Const" version="opset1">
+		<layer id="811" name="Constant_715666" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="3192112" size="4800" />
 			<output>
 				<port id="0" precision="I8">
@@ -12778,7 +12778,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="812" name="Convert_715663" type="Convert" version="opset1">
+		<layer id="812" name="Convert_715667" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12799,7 +12799,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="813" name="Constant_715664" type="Const" version="opset1">
+		<layer id="813" name="Constant_715668" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="3196912" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12967,7 +12967,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="824" name="Constant_715666" type="Const" version="opset1">
+		<layer id="824" name="Constant_715670" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 192, 1, 1" offset="3198448" size="7680" />
 			<output>
 				<port id="0" precision="I8">
@@ -12978,7 +12978,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="825" name="Convert_715667" type="Convert" version="opset1">
+		<layer id="825" name="Convert_715671" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12997,7 +12997,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="826" name="Constant_715668" type="Const" version="opset1">
+		<layer id="826" name="Constant_715672" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3206128" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13213,7 +13213,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="842" name="Constant_715670" type="Const" version="opset1">
+		<layer id="842" name="Constant_715674" type="Const" version="opset1">
 			<data element_type="i8" shape="184, 40, 1, 1" offset="3206456" size="7360" />
 			<output>
 				<port id="0" precision="I8">
@@ -13224,7 +13224,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="843" name="Convert_715671" type="Convert" version="opset1">
+		<layer id="843" name="Convert_715675" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13243,7 +13243,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Constant_715672" type="Const" version="opset1">
+		<layer id="844" name="Constant_715676" type="Const" version="opset1">
 			<data element_type="f32" shape="184, 1, 1, 1" offset="3213816" size="736" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13446,7 +13446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="855" name="Constant_715674" type="Const" version="opset1">
+		<layer id="855" name="Constant_715678" type="Const" version="opset1">
 			<data element_type="i8" shape="184, 1, 1, 3, 3" offset="3216760" size="1656" />
 			<output>
 				<port id="0" precision="I8">
@@ -13458,7 +13458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="856" name="Convert_715675" type="Convert" version="opset1">
+		<layer id="856" name="Convert_715679" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13479,7 +13479,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="857" name="Constant_715676" type="Const" version="opset1">
+		<layer id="857" name="Constant_715680" type="Const" version="opset1">
 			<data element_type="f32" shape="184, 1, 1, 1, 1" offset="3218416" size="736" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13647,7 +13647,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="868" name="Constant_715678" type="Const" version="opset1">
+		<layer id="868" name="Constant_715682" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 184, 1, 1" offset="3219892" size="14720" />
 			<output>
 				<port id="0" precision="I8">
@@ -13658,7 +13658,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="869" name="Convert_715679" type="Convert" version="opset1">
+		<layer id="869" name="Convert_715683" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13677,7 +13677,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="870" name="Constant_715680" type="Const" version="opset1">
+		<layer id="870" name="Constant_715684" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="3234612" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13821,7 +13821,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="880" name="Constant_715682" type="Const" version="opset1">
+		<layer id="880" name="Constant_715686" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 80, 1, 1" offset="3235260" size="28160" />
 			<output>
 				<port id="0" precision="I8">
@@ -13832,7 +13832,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="881" name="Convert_715683" type="Convert" version="opset1">
+		<layer id="881" name="Convert_715687" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13851,7 +13851,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="882" name="Constant_715684" type="Const" version="opset1">
+		<layer id="882" name="Constant_715688" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1" offset="3263420" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14054,7 +14054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="893" name="Constant_715686" type="Const" version="opset1">
+		<layer id="893" name="Constant_715690" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3269052" size="3168" />
 			<output>
 				<port id="0" precision="I8">
@@ -14066,7 +14066,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="894" name="Convert_715687" type="Convert" version="opset1">
+		<layer id="894" name="Convert_715691" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14087,7 +14087,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="895" name="Constant_715688" type="Const" version="opset1">
+		<layer id="895" name="Constant_715692" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3272220" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14255,7 +14255,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="906" name="Constant_715690" type="Const" version="opset1">
+		<layer id="906" name="Constant_715694" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 352, 1, 1" offset="3275036" size="28160" />
 			<output>
 				<port id="0" precision="I8">
@@ -14266,7 +14266,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="907" name="Convert_715691" type="Convert" version="opset1">
+		<layer id="907" name="Convert_715695" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14285,7 +14285,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="908" name="Constant_715692" type="Const" version="opset1">
+		<layer id="908" name="Constant_715696" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="3303196" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14501,7 +14501,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Constant_715694" type="Const" version="opset1">
+		<layer id="924" name="Constant_715698" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 80, 1, 1" offset="3303852" size="28160" />
 			<output>
 				<port id="0" precision="I8">
@@ -14512,7 +14512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="925" name="Convert_715695" type="Convert" version="opset1">
+		<layer id="925" name="Convert_715699" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14531,7 +14531,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="926" name="Constant_715696" type="Const" version="opset1">
+		<layer id="926" name="Constant_715700" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1" offset="3332012" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14734,7 +14734,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="937" name="Constant_715698" type="Const" version="opset1">
+		<layer id="937" name="Constant_715702" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 1, 1, 3, 3" offset="3336236" size="3168" />
 			<output>
 				<port id="0" precision="I8">
@@ -14746,7 +14746,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="938" name="Convert_715699" type="Convert" version="opset1">
+		<layer id="938" name="Convert_715703" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14767,7 +14767,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="939" name="Constant_715700" type="Const" version="opset1">
+		<layer id="939" name="Constant_715704" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3339404" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14935,7 +14935,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="950" name="Constant_715702" type="Const" version="opset1">
+		<layer id="950" name="Constant_715706" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 352, 1, 1" offset="3342224" size="28160" />
 			<output>
 				<port id="0" precision="I8">
@@ -14946,7 +14946,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="951" name="Convert_715703" type="Convert" version="opset1">
+		<layer id="951" name="Convert_715707" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14965,7 +14965,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="952" name="Constant_715704" type="Const" version="opset1">
+		<layer id="952" name="Constant_715708" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="3370384" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15181,7 +15181,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="968" name="Constant_715706" type="Const" version="opset1">
+		<layer id="968" name="Constant_715710" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 80, 1, 1" offset="3371040" size="28160" />
 			<output>
 				<port id="0" precision="I8">
@@ -15192,7 +15192,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="969" name="Convert_715707" type="Convert" version="opset1">
+		<layer id="969" name="Convert_715711" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15211,7 +15211,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="970" name="Constant_715708" type="Const" version="opset1">
+		<layer id="970" name="Constant_715712" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1" offset="3399200" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15414,7 +15414,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="981" name="Constant_715710" type="Const" version="opset1">
+		<layer id="981" name="Constant_715714" type="Const" version="opset1">
 			<data element_type="i8" shape="352, 1, 1, 5, 5" offset="3403424" size="8800" />
 			<output>
 				<port id="0" precision="I8">
@@ -15426,7 +15426,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="982" name="Convert_715711" type="Convert" version="opset1">
+		<layer id="982" name="Convert_715715" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15447,7 +15447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="983" name="Constant_715712" type="Const" version="opset1">
+		<layer id="983" name="Constant_715716" type="Const" version="opset1">
 			<data element_type="f32" shape="352, 1, 1, 1, 1" offset="3412224" size="1408" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15615,7 +15615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="994" name="Constant_715714" type="Const" version="opset1">
+		<layer id="994" name="Constant_715718" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 352, 1, 1" offset="3415040" size="39424" />
 			<output>
 				<port id="0" precision="I8">
@@ -15626,7 +15626,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="995" name="Convert_715715" type="Convert" version="opset1">
+		<layer id="995" name="Convert_715719" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15645,7 +15645,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="996" name="Constant_715716" type="Const" version="opset1">
+		<layer id="996" name="Constant_715720" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="3454464" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15789,7 +15789,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1006" name="Constant_715718" type="Const" version="opset1">
+		<layer id="1006" name="Constant_715722" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 112, 1, 1" offset="3455368" size="53760" />
 			<output>
 				<port id="0" precision="I8">
@@ -15800,7 +15800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1007" name="Convert_715719" type="Convert" version="opset1">
+		<layer id="1007" name="Convert_715723" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15819,7 +15819,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1008" name="Constant_715720" type="Const" version="opset1">
+		<layer id="1008" name="Constant_715724" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1" offset="3509128" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16022,7 +16022,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1019" name="Constant_715722" type="Const" version="opset1">
+		<layer id="1019" name="Constant_715726" type="Const" version="opset1">
 			<data element_type="i8" shape="480, 1, 1, 5, 5" offset="3514888" size="12000" />
 			<output>
 				<port id="0" precision="I8">
@@ -16034,7 +16034,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1020" name="Convert_715723" type="Convert" version="opset1">
+		<layer id="1020" name="Convert_715727" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16055,7 +16055,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1021" name="Constant_715724" type="Const" version="opset1">
+		<layer id="1021" name="Constant_715728" type="Const" version="opset1">
 			<data element_type="f32" shape="480, 1, 1, 1, 1" offset="3526888" size="1920" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16223,7 +16223,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="Constant_715726" type="Const" version="opset1">
+		<layer id="1032" name="Constant_715730" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 480, 1, 1" offset="3530728" size="53760" />
 			<output>
 				<port id="0" precision="I8">
@@ -16234,7 +16234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1033" name="Convert_715727" type="Convert" version="opset1">
+		<layer id="1033" name="Convert_715731" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16253,7 +16253,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Constant_715728" type="Const" version="opset1">
+		<layer id="1034" name="Constant_715732" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="3584488" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16469,7 +16469,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1050" name="Constant_715730" type="Const" version="opset1">
+		<layer id="1050" name="Constant_715734" type="Const" version="opset1">
 			<data element_type="i8" shape="456, 112, 1, 1" offset="3585400" size="51072" />
 			<output>
 				<port id="0" precision="I8">
@@ -16480,7 +16480,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Convert_715731" type="Convert" version="opset1">
+		<layer id="1051" name="Convert_715735" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16499,7 +16499,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Constant_715732" type="Const" version="opset1">
+		<layer id="1052" name="Constant_715736" type="Const" version="opset1">
 			<data element_type="f32" shape="456, 1, 1, 1" offset="3636472" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16702,7 +16702,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1063" name="Constant_715734" type="Const" version="opset1">
+		<layer id="1063" name="Constant_715738" type="Const" version="opset1">
 			<data element_type="i8" shape="456, 1, 1, 5, 5" offset="3643768" size="11400" />
 			<output>
 				<port id="0" precision="I8">
@@ -16714,7 +16714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1064" name="Convert_715735" type="Convert" version="opset1">
+		<layer id="1064" name="Convert_715739" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16735,7 +16735,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1065" name="Constant_715736" type="Const" version="opset1">
+		<layer id="1065" name="Constant_715740" type="Const" version="opset1">
 			<data element_type="f32" shape="456, 1, 1, 1, 1" offset="3655168" size="1824" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16903,7 +16903,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1076" name="Constant_715738" type="Const" version="opset1">
+		<layer id="1076" name="Constant_715742" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 456, 1, 1" offset="3658820" size="51072" />
 			<output>
 				<port id="0" precision="I8">
@@ -16914,7 +16914,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1077" name="Convert_715739" type="Convert" version="opset1">
+		<layer id="1077" name="Convert_715743" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16933,7 +16933,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1078" name="Constant_715740" type="Const" version="opset1">
+		<layer id="1078" name="Constant_715744" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="3709892" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17149,7 +17149,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1094" name="Constant_715742" type="Const" version="opset1">
+		<layer id="1094" name="Constant_715746" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 112, 1, 1" offset="3710796" size="50176" />
 			<output>
 				<port id="0" precision="I8">
@@ -17160,7 +17160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1095" name="Convert_715743" type="Convert" version="opset1">
+		<layer id="1095" name="Convert_715747" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17179,7 +17179,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1096" name="Constant_715744" type="Const" version="opset1">
+		<layer id="1096" name="Constant_715748" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1" offset="3760972" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17382,7 +17382,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1107" name="Constant_715746" type="Const" version="opset1">
+		<layer id="1107" name="Constant_715750" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="3768140" size="11200" />
 			<output>
 				<port id="0" precision="I8">
@@ -17394,7 +17394,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1108" name="Convert_715747" type="Convert" version="opset1">
+		<layer id="1108" name="Convert_715751" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17415,7 +17415,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1109" name="Constant_715748" type="Const" version="opset1">
+		<layer id="1109" name="Constant_715752" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="3779340" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17583,7 +17583,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1120" name="Constant_715750" type="Const" version="opset1">
+		<layer id="1120" name="Constant_715754" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 448, 1, 1" offset="3782928" size="86016" />
 			<output>
 				<port id="0" precision="I8">
@@ -17594,7 +17594,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1121" name="Convert_715751" type="Convert" version="opset1">
+		<layer id="1121" name="Convert_715755" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17613,7 +17613,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1122" name="Constant_715752" type="Const" version="opset1">
+		<layer id="1122" name="Constant_715756" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="3868944" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17757,7 +17757,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1132" name="Constant_715754" type="Const" version="opset1">
+		<layer id="1132" name="Constant_715758" type="Const" version="opset1">
 			<data element_type="i8" shape="648, 192, 1, 1" offset="3870488" size="124416" />
 			<output>
 				<port id="0" precision="I8">
@@ -17768,7 +17768,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1133" name="Convert_715755" type="Convert" version="opset1">
+		<layer id="1133" name="Convert_715759" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17787,7 +17787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1134" name="Constant_715756" type="Const" version="opset1">
+		<layer id="1134" name="Constant_715760" type="Const" version="opset1">
 			<data element_type="f32" shape="648, 1, 1, 1" offset="3994904" size="2592" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17990,7 +17990,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1145" name="Constant_715758" type="Const" version="opset1">
+		<layer id="1145" name="Constant_715762" type="Const" version="opset1">
 			<data element_type="i8" shape="648, 1, 1, 5, 5" offset="4005272" size="16200" />
 			<output>
 				<port id="0" precision="I8">
@@ -18002,7 +18002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1146" name="Convert_715759" type="Convert" version="opset1">
+		<layer id="1146" name="Convert_715763" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18023,7 +18023,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1147" name="Constant_715760" type="Const" version="opset1">
+		<layer id="1147" name="Constant_715764" type="Const" version="opset1">
 			<data element_type="f32" shape="648, 1, 1, 1, 1" offset="4021472" size="2592" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18191,7 +18191,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1158" name="Constant_715762" type="Const" version="opset1">
+		<layer id="1158" name="Constant_715766" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 648, 1, 1" offset="4026660" size="124416" />
 			<output>
 				<port id="0" precision="I8">
@@ -18202,7 +18202,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1159" name="Convert_715763" type="Convert" version="opset1">
+		<layer id="1159" name="Convert_715767" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18221,7 +18221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1160" name="Constant_715764" type="Const" version="opset1">
+		<layer id="1160" name="Constant_715768" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4151076" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18437,7 +18437,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1176" name="Constant_715766" type="Const" version="opset1">
+		<layer id="1176" name="Constant_715770" type="Const" version="opset1">
 			<data element_type="i8" shape="520, 192, 1, 1" offset="4152628" size="99840" />
 			<output>
 				<port id="0" precision="I8">
@@ -18448,7 +18448,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1177" name="Convert_715767" type="Convert" version="opset1">
+		<layer id="1177" name="Convert_715771" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18467,7 +18467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1178" name="Constant_715768" type="Const" version="opset1">
+		<layer id="1178" name="Constant_715772" type="Const" version="opset1">
 			<data element_type="f32" shape="520, 1, 1, 1" offset="4252468" size="2080" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18670,7 +18670,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1189" name="Constant_715770" type="Const" version="opset1">
+		<layer id="1189" name="Constant_715774" type="Const" version="opset1">
 			<data element_type="i8" shape="520, 1, 1, 5, 5" offset="4260788" size="13000" />
 			<output>
 				<port id="0" precision="I8">
@@ -18682,7 +18682,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1190" name="Convert_715771" type="Convert" version="opset1">
+		<layer id="1190" name="Convert_715775" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18703,7 +18703,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1191" name="Constant_715772" type="Const" version="opset1">
+		<layer id="1191" name="Constant_715776" type="Const" version="opset1">
 			<data element_type="f32" shape="520, 1, 1, 1, 1" offset="4273788" size="2080" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18871,7 +18871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1202" name="Constant_715774" type="Const" version="opset1">
+		<layer id="1202" name="Constant_715778" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 520, 1, 1" offset="4277952" size="99840" />
 			<output>
 				<port id="0" precision="I8">
@@ -18882,7 +18882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1203" name="Convert_715775" type="Convert" version="opset1">
+		<layer id="1203" name="Convert_715779" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -18901,7 +18901,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1204" name="Constant_715776" type="Const" version="opset1">
+		<layer id="1204" name="Constant_715780" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4377792" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19117,7 +19117,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1220" name="Constant_715778" type="Const" version="opset1">
+		<layer id="1220" name="Constant_715782" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 192, 1, 1" offset="4379344" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -19128,7 +19128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1221" name="Convert_715779" type="Convert" version="opset1">
+		<layer id="1221" name="Convert_715783" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19147,7 +19147,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1222" name="Constant_715780" type="Const" version="opset1">
+		<layer id="1222" name="Constant_715784" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1" offset="4451536" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19350,7 +19350,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1233" name="Constant_715782" type="Const" version="opset1">
+		<layer id="1233" name="Constant_715786" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="4457552" size="9400" />
 			<output>
 				<port id="0" precision="I8">
@@ -19362,7 +19362,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1234" name="Convert_715783" type="Convert" version="opset1">
+		<layer id="1234" name="Convert_715787" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19383,7 +19383,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1235" name="Constant_715784" type="Const" version="opset1">
+		<layer id="1235" name="Constant_715788" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="4466952" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19551,7 +19551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1246" name="Constant_715786" type="Const" version="opset1">
+		<layer id="1246" name="Constant_715790" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 376, 1, 1" offset="4469964" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -19562,7 +19562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1247" name="Convert_715787" type="Convert" version="opset1">
+		<layer id="1247" name="Convert_715791" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19581,7 +19581,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1248" name="Constant_715788" type="Const" version="opset1">
+		<layer id="1248" name="Constant_715792" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="4542156" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -19797,7 +19797,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1264" name="Constant_715790" type="Const" version="opset1">
+		<layer id="1264" name="Constant_715794" type="Const" version="opset1">
 			<data element_type="i8" shape="304, 192, 1, 1" offset="4543708" size="58368" />
 			<output>
 				<port id="0" precision="I8">
@@ -19808,7 +19808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1265" name="Convert_715791" type="Convert" version="opset1">
+		<layer id="1265" name="Convert_715795" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -19827,7 +19827,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1266" name="Constant_715792" type="Const" version="opset1">
+		<layer id="1266" name="Constant_715796" type="Const" version="opset1">
 			<data element_type="f32" shape="304, 1, 1, 1" offset="4602076" size="1216" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20030,7 +20030,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1277" name="Constant_715794" type="Const" version="opset1">
+		<layer id="1277" name="Constant_715798" type="Const" version="opset1">
 			<data element_type="i8" shape="304, 1, 1, 3, 3" offset="4606940" size="2736" />
 			<output>
 				<port id="0" precision="I8">
@@ -20042,7 +20042,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1278" name="Convert_715795" type="Convert" version="opset1">
+		<layer id="1278" name="Convert_715799" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20063,7 +20063,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1279" name="Constant_715796" type="Const" version="opset1">
+		<layer id="1279" name="Constant_715800" type="Const" version="opset1">
 			<data element_type="f32" shape="304, 1, 1, 1, 1" offset="4609676" size="1216" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20231,7 +20231,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1290" name="Constant_715798" type="Const" version="opset1">
+		<layer id="1290" name="Constant_715802" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 304, 1, 1" offset="4612108" size="97280" />
 			<output>
 				<port id="0" precision="I8">
@@ -20242,7 +20242,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1291" name="Convert_715799" type="Convert" version="opset1">
+		<layer id="1291" name="Convert_715803" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20261,7 +20261,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1292" name="Constant_715800" type="Const" version="opset1">
+		<layer id="1292" name="Constant_715804" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="4709388" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20430,7 +20430,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1303" name="Constant_715802" type="Const" version="opset1">
+		<layer id="1303" name="Constant_715806" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 640, 1, 1" offset="4711948" size="204800" />
 			<output>
 				<port id="0" precision="I8">
@@ -20441,7 +20441,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1304" name="Convert_715803" type="Convert" version="opset1">
+		<layer id="1304" name="Convert_715807" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20460,7 +20460,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1305" name="Constant_715804" type="Const" version="opset1">
+		<layer id="1305" name="Constant_715808" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="4916748" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20604,7 +20604,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1315" name="Constant_715806" type="Const" version="opset1">
+		<layer id="1315" name="Constant_715810" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 320, 1, 1" offset="4919316" size="320" />
 			<output>
 				<port id="0" precision="I8">
@@ -20615,7 +20615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1316" name="Convert_715807" type="Convert" version="opset1">
+		<layer id="1316" name="Convert_715811" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20634,7 +20634,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1317" name="Constant_715808" type="Const" version="opset1">
+		<layer id="1317" name="Constant_715812" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="4919636" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -20935,7 +20935,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1339" name="Constant_715810" type="Const" version="opset1">
+		<layer id="1339" name="Constant_715814" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="4919688" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -20944,7 +20944,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1340" name="Convert_715811" type="Convert" version="opset1">
+		<layer id="1340" name="Convert_715815" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -20959,7 +20959,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1341" name="Constant_715812" type="Const" version="opset1">
+		<layer id="1341" name="Constant_715816" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5022088" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21262,7 +21262,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1366" name="Constant_715814" type="Const" version="opset1">
+		<layer id="1366" name="Constant_715818" type="Const" version="opset1">
 			<data element_type="i8" shape="30, 320, 1, 1" offset="5024712" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -21273,7 +21273,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1367" name="Convert_715815" type="Convert" version="opset1">
+		<layer id="1367" name="Convert_715819" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21292,7 +21292,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1368" name="Constant_715816" type="Const" version="opset1">
+		<layer id="1368" name="Constant_715820" type="Const" version="opset1">
 			<data element_type="f32" shape="30, 1, 1, 1" offset="5034312" size="120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21576,7 +21576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1389" name="Constant_715818" type="Const" version="opset1">
+		<layer id="1389" name="Constant_715822" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5034588" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -21585,7 +21585,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1390" name="Convert_715819" type="Convert" version="opset1">
+		<layer id="1390" name="Convert_715823" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21600,7 +21600,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1391" name="Constant_715820" type="Const" version="opset1">
+		<layer id="1391" name="Constant_715824" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5136988" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -21784,7 +21784,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1405" name="Constant_715822" type="Const" version="opset1">
+		<layer id="1405" name="Constant_715826" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5139588" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -21793,7 +21793,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1406" name="Convert_715823" type="Convert" version="opset1">
+		<layer id="1406" name="Convert_715827" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -21808,7 +21808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1407" name="Constant_715824" type="Const" version="opset1">
+		<layer id="1407" name="Constant_715828" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5241988" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22083,7 +22083,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1426" name="Constant_715826" type="Const" version="opset1">
+		<layer id="1426" name="Constant_715830" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5244580" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -22092,7 +22092,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1427" name="Convert_715827" type="Convert" version="opset1">
+		<layer id="1427" name="Convert_715831" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22107,7 +22107,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1428" name="Constant_715828" type="Const" version="opset1">
+		<layer id="1428" name="Constant_715832" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5346980" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22547,7 +22547,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1461" name="Constant_715830" type="Const" version="opset1">
+		<layer id="1461" name="Constant_715834" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 320, 1, 1" offset="5352128" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -22558,7 +22558,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1462" name="Convert_715831" type="Convert" version="opset1">
+		<layer id="1462" name="Convert_715835" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22577,7 +22577,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1463" name="Constant_715832" type="Const" version="opset1">
+		<layer id="1463" name="Constant_715836" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="5362368" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -22813,7 +22813,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1478" name="Constant_715834" type="Const" version="opset1">
+		<layer id="1478" name="Constant_715838" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 32, 1, 1" offset="5363908" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -22824,7 +22824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1479" name="Convert_715835" type="Convert" version="opset1">
+		<layer id="1479" name="Convert_715839" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -22843,7 +22843,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1480" name="Constant_715836" type="Const" version="opset1">
+		<layer id="1480" name="Constant_715840" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="5374148" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -23609,7 +23609,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1538" name="Constant_715838" type="Const" version="opset1">
+		<layer id="1538" name="Constant_715842" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5379328" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -23618,7 +23618,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1539" name="Convert_715839" type="Convert" version="opset1">
+		<layer id="1539" name="Convert_715843" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -23633,7 +23633,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1540" name="Constant_715840" type="Const" version="opset1">
+		<layer id="1540" name="Constant_715844" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5481728" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -24019,7 +24019,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1572" name="Constant_715842" type="Const" version="opset1">
+		<layer id="1572" name="Constant_715846" type="Const" version="opset1">
 			<data element_type="i8" shape="30, 320, 1, 1" offset="5484308" size="9600" />
 			<output>
 				<port id="0" precision="I8">
@@ -24030,7 +24030,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1573" name="Convert_715843" type="Convert" version="opset1">
+		<layer id="1573" name="Convert_715847" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24049,7 +24049,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1574" name="Constant_715844" type="Const" version="opset1">
+		<layer id="1574" name="Constant_715848" type="Const" version="opset1">
 			<data element_type="f32" shape="30, 1, 1, 1" offset="5493908" size="120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -24333,7 +24333,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1595" name="Constant_715846" type="Const" version="opset1">
+		<layer id="1595" name="Constant_715850" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5494160" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -24342,7 +24342,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1596" name="Convert_715847" type="Convert" version="opset1">
+		<layer id="1596" name="Convert_715851" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24357,7 +24357,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1597" name="Constant_715848" type="Const" version="opset1">
+		<layer id="1597" name="Constant_715852" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5596560" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -24541,7 +24541,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1611" name="Constant_715850" type="Const" version="opset1">
+		<layer id="1611" name="Constant_715854" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5599128" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -24550,7 +24550,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1612" name="Convert_715851" type="Convert" version="opset1">
+		<layer id="1612" name="Convert_715855" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24565,7 +24565,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1613" name="Constant_715852" type="Const" version="opset1">
+		<layer id="1613" name="Constant_715856" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5701528" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -24840,7 +24840,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1632" name="Constant_715854" type="Const" version="opset1">
+		<layer id="1632" name="Constant_715858" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 320" offset="5704096" size="102400" />
 			<output>
 				<port id="0" precision="I8">
@@ -24849,7 +24849,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1633" name="Convert_715855" type="Convert" version="opset1">
+		<layer id="1633" name="Convert_715859" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -24864,7 +24864,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1634" name="Constant_715856" type="Const" version="opset1">
+		<layer id="1634" name="Constant_715860" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1" offset="5806496" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -25275,7 +25275,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1665" name="Constant_715858" type="Const" version="opset1">
+		<layer id="1665" name="Constant_715862" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 320, 1, 1" offset="5811640" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -25286,7 +25286,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1666" name="Convert_715859" type="Convert" version="opset1">
+		<layer id="1666" name="Convert_715863" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -25305,7 +25305,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1667" name="Constant_715860" type="Const" version="opset1">
+		<layer id="1667" name="Constant_715864" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="5821880" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -25541,7 +25541,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1682" name="Constant_715862" type="Const" version="opset1">
+		<layer id="1682" name="Constant_715866" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 32, 1, 1" offset="5823420" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -25552,7 +25552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1683" name="Convert_715863" type="Convert" version="opset1">
+		<layer id="1683" name="Convert_715867" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -25571,7 +25571,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1684" name="Constant_715864" type="Const" version="opset1">
+		<layer id="1684" name="Constant_715868" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="5833660" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -26397,7 +26397,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1747" name="Constant_715866" type="Const" version="opset1">
+		<layer id="1747" name="Constant_715870" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 320, 1, 1" offset="5838832" size="20480" />
 			<output>
 				<port id="0" precision="I8">
@@ -26408,7 +26408,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1748" name="Convert_715867" type="Convert" version="opset1">
+		<layer id="1748" name="Convert_715871" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26427,7 +26427,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1749" name="Constant_715868" type="Const" version="opset1">
+		<layer id="1749" name="Constant_715872" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="5859312" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -26684,7 +26684,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1768" name="Constant_715870" type="Const" version="opset1">
+		<layer id="1768" name="Constant_715874" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 224, 1, 1" offset="5859856" size="25088" />
 			<output>
 				<port id="0" precision="I8">
@@ -26695,7 +26695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1769" name="Convert_715871" type="Convert" version="opset1">
+		<layer id="1769" name="Convert_715875" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26714,7 +26714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1770" name="Constant_715872" type="Const" version="opset1">
+		<layer id="1770" name="Constant_715876" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="5884944" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -26858,7 +26858,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1780" name="Constant_715874" type="Const" version="opset1">
+		<layer id="1780" name="Constant_715878" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 112, 1, 1" offset="5885848" size="112" />
 			<output>
 				<port id="0" precision="I8">
@@ -26869,7 +26869,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1781" name="Convert_715875" type="Convert" version="opset1">
+		<layer id="1781" name="Convert_715879" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -26888,7 +26888,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1782" name="Constant_715876" type="Const" version="opset1">
+		<layer id="1782" name="Constant_715880" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="5885960" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -27189,7 +27189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1804" name="Constant_715878" type="Const" version="opset1">
+		<layer id="1804" name="Constant_715882" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="5885996" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -27198,7 +27198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1805" name="Convert_715879" type="Convert" version="opset1">
+		<layer id="1805" name="Convert_715883" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27213,7 +27213,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1806" name="Constant_715880" type="Const" version="opset1">
+		<layer id="1806" name="Constant_715884" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="5898540" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -27516,7 +27516,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1831" name="Constant_715882" type="Const" version="opset1">
+		<layer id="1831" name="Constant_715886" type="Const" version="opset1">
 			<data element_type="i8" shape="121, 112, 1, 1" offset="5899484" size="13552" />
 			<output>
 				<port id="0" precision="I8">
@@ -27527,7 +27527,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1832" name="Convert_715883" type="Convert" version="opset1">
+		<layer id="1832" name="Convert_715887" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27546,7 +27546,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1833" name="Constant_715884" type="Const" version="opset1">
+		<layer id="1833" name="Constant_715888" type="Const" version="opset1">
 			<data element_type="f32" shape="121, 1, 1, 1" offset="5913036" size="484" />
 			<output>
 				<port id="0" precision="FP32">
@@ -27830,7 +27830,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1854" name="Constant_715886" type="Const" version="opset1">
+		<layer id="1854" name="Constant_715890" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="5914040" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -27839,7 +27839,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1855" name="Convert_715887" type="Convert" version="opset1">
+		<layer id="1855" name="Convert_715891" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -27854,7 +27854,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1856" name="Constant_715888" type="Const" version="opset1">
+		<layer id="1856" name="Constant_715892" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="5926584" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -28038,7 +28038,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1870" name="Constant_715890" type="Const" version="opset1">
+		<layer id="1870" name="Constant_715894" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="5927520" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -28047,7 +28047,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1871" name="Convert_715891" type="Convert" version="opset1">
+		<layer id="1871" name="Convert_715895" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28062,7 +28062,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1872" name="Constant_715892" type="Const" version="opset1">
+		<layer id="1872" name="Constant_715896" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="5940064" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -28337,7 +28337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1891" name="Constant_715894" type="Const" version="opset1">
+		<layer id="1891" name="Constant_715898" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="5940992" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -28346,7 +28346,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1892" name="Convert_715895" type="Convert" version="opset1">
+		<layer id="1892" name="Convert_715899" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28361,7 +28361,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1893" name="Constant_715896" type="Const" version="opset1">
+		<layer id="1893" name="Constant_715900" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="5953536" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -28801,7 +28801,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1926" name="Constant_715898" type="Const" version="opset1">
+		<layer id="1926" name="Constant_715902" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 112, 1, 1" offset="5955352" size="27776" />
 			<output>
 				<port id="0" precision="I8">
@@ -28812,7 +28812,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1927" name="Convert_715899" type="Convert" version="opset1">
+		<layer id="1927" name="Convert_715903" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -28831,7 +28831,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1928" name="Constant_715900" type="Const" version="opset1">
+		<layer id="1928" name="Constant_715904" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1" offset="5983128" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -29067,7 +29067,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1943" name="Constant_715902" type="Const" version="opset1">
+		<layer id="1943" name="Constant_715906" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 248, 1, 1" offset="5995036" size="27776" />
 			<output>
 				<port id="0" precision="I8">
@@ -29078,7 +29078,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1944" name="Convert_715903" type="Convert" version="opset1">
+		<layer id="1944" name="Convert_715907" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -29097,7 +29097,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1945" name="Constant_715904" type="Const" version="opset1">
+		<layer id="1945" name="Constant_715908" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="6022812" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -29863,7 +29863,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2003" name="Constant_715906" type="Const" version="opset1">
+		<layer id="2003" name="Constant_715910" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="6024648" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -29872,7 +29872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2004" name="Convert_715907" type="Convert" version="opset1">
+		<layer id="2004" name="Convert_715911" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -29887,7 +29887,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2005" name="Constant_715908" type="Const" version="opset1">
+		<layer id="2005" name="Constant_715912" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="6037192" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -30273,7 +30273,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2037" name="Constant_715910" type="Const" version="opset1">
+		<layer id="2037" name="Constant_715914" type="Const" version="opset1">
 			<data element_type="i8" shape="121, 112, 1, 1" offset="6038108" size="13552" />
 			<output>
 				<port id="0" precision="I8">
@@ -30284,7 +30284,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2038" name="Convert_715911" type="Convert" version="opset1">
+		<layer id="2038" name="Convert_715915" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30303,7 +30303,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2039" name="Constant_715912" type="Const" version="opset1">
+		<layer id="2039" name="Constant_715916" type="Const" version="opset1">
 			<data element_type="f32" shape="121, 1, 1, 1" offset="6051660" size="484" />
 			<output>
 				<port id="0" precision="FP32">
@@ -30587,7 +30587,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2060" name="Constant_715914" type="Const" version="opset1">
+		<layer id="2060" name="Constant_715918" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="6052640" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -30596,7 +30596,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2061" name="Convert_715915" type="Convert" version="opset1">
+		<layer id="2061" name="Convert_715919" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30611,7 +30611,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2062" name="Constant_715916" type="Const" version="opset1">
+		<layer id="2062" name="Constant_715920" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="6065184" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -30795,7 +30795,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2076" name="Constant_715918" type="Const" version="opset1">
+		<layer id="2076" name="Constant_715922" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="6066088" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -30804,7 +30804,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2077" name="Convert_715919" type="Convert" version="opset1">
+		<layer id="2077" name="Convert_715923" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -30819,7 +30819,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2078" name="Constant_715920" type="Const" version="opset1">
+		<layer id="2078" name="Constant_715924" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="6078632" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -31094,7 +31094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2097" name="Constant_715922" type="Const" version="opset1">
+		<layer id="2097" name="Constant_715926" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 112" offset="6079536" size="12544" />
 			<output>
 				<port id="0" precision="I8">
@@ -31103,7 +31103,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2098" name="Convert_715923" type="Convert" version="opset1">
+		<layer id="2098" name="Convert_715927" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31118,7 +31118,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2099" name="Constant_715924" type="Const" version="opset1">
+		<layer id="2099" name="Constant_715928" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1" offset="6092080" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -31529,7 +31529,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2130" name="Constant_715926" type="Const" version="opset1">
+		<layer id="2130" name="Constant_715930" type="Const" version="opset1">
 			<data element_type="i8" shape="320, 112, 1, 1" offset="6093896" size="35840" />
 			<output>
 				<port id="0" precision="I8">
@@ -31540,7 +31540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2131" name="Convert_715927" type="Convert" version="opset1">
+		<layer id="2131" name="Convert_715931" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31559,7 +31559,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2132" name="Constant_715928" type="Const" version="opset1">
+		<layer id="2132" name="Constant_715932" type="Const" version="opset1">
 			<data element_type="f32" shape="320, 1, 1, 1" offset="6129736" size="1280" />
 			<output>
 				<port id="0" precision="FP32">
@@ -31795,7 +31795,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2147" name="Constant_715930" type="Const" version="opset1">
+		<layer id="2147" name="Constant_715934" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 320, 1, 1" offset="6145100" size="35840" />
 			<output>
 				<port id="0" precision="I8">
@@ -31806,7 +31806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2148" name="Convert_715931" type="Convert" version="opset1">
+		<layer id="2148" name="Convert_715935" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -31825,7 +31825,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2149" name="Constant_715932" type="Const" version="opset1">
+		<layer id="2149" name="Constant_715936" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="6180940" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -32651,7 +32651,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2212" name="Constant_715934" type="Const" version="opset1">
+		<layer id="2212" name="Constant_715938" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 112, 1, 1" offset="6182784" size="7168" />
 			<output>
 				<port id="0" precision="I8">
@@ -32662,7 +32662,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2213" name="Convert_715935" type="Convert" version="opset1">
+		<layer id="2213" name="Convert_715939" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -32681,7 +32681,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2214" name="Constant_715936" type="Const" version="opset1">
+		<layer id="2214" name="Constant_715940" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="6189952" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -33010,7 +33010,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2239" name="Constant_715938" type="Const" version="opset1">
+		<layer id="2239" name="Constant_715942" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 80, 1, 1" offset="6190496" size="3200" />
 			<output>
 				<port id="0" precision="I8">
@@ -33021,7 +33021,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2240" name="Convert_715939" type="Convert" version="opset1">
+		<layer id="2240" name="Convert_715943" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33040,7 +33040,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2241" name="Constant_715940" type="Const" version="opset1">
+		<layer id="2241" name="Constant_715944" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="6193696" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -33213,7 +33213,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2253" name="Constant_715942" type="Const" version="opset1">
+		<layer id="2253" name="Constant_715946" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 40, 1, 1" offset="6194048" size="40" />
 			<output>
 				<port id="0" precision="I8">
@@ -33224,7 +33224,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2254" name="Convert_715943" type="Convert" version="opset1">
+		<layer id="2254" name="Convert_715947" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33243,7 +33243,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2255" name="Constant_715944" type="Const" version="opset1">
+		<layer id="2255" name="Constant_715948" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="6194088" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -33522,7 +33522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2276" name="Constant_715946" type="Const" version="opset1">
+		<layer id="2276" name="Constant_715950" type="Const" version="opset1">
 			<data element_type="i8" shape="640, 40, 1, 1" offset="6194140" size="25600" />
 			<output>
 				<port id="0" precision="I8">
@@ -33533,7 +33533,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2277" name="Convert_715947" type="Convert" version="opset1">
+		<layer id="2277" name="Convert_715951" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33552,7 +33552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2278" name="Constant_715948" type="Const" version="opset1">
+		<layer id="2278" name="Constant_715952" type="Const" version="opset1">
 			<data element_type="f32" shape="640, 1, 1, 1" offset="6219740" size="2560" />
 			<output>
 				<port id="0" precision="FP32">
@@ -33863,7 +33863,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2300" name="Constant_715950" type="Const" version="opset1">
+		<layer id="2300" name="Constant_715954" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 640, 1, 1" offset="6230004" size="25600" />
 			<output>
 				<port id="0" precision="I8">
@@ -33874,7 +33874,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2301" name="Convert_715951" type="Convert" version="opset1">
+		<layer id="2301" name="Convert_715955" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -33893,7 +33893,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2302" name="Constant_715952" type="Const" version="opset1">
+		<layer id="2302" name="Constant_715956" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="6255604" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -34109,7 +34109,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2318" name="Constant_715954" type="Const" version="opset1">
+		<layer id="2318" name="Constant_715958" type="Const" version="opset1">
 			<data element_type="i8" shape="136, 40, 1, 1" offset="6255940" size="5440" />
 			<output>
 				<port id="0" precision="I8">
@@ -34120,7 +34120,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2319" name="Convert_715955" type="Convert" version="opset1">
+		<layer id="2319" name="Convert_715959" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -34139,7 +34139,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2320" name="Constant_715956" type="Const" version="opset1">
+		<layer id="2320" name="Constant_715960" type="Const" version="opset1">
 			<data element_type="f32" shape="136, 1, 1, 1" offset="6261380" size="544" />
 			<output>
 				<port id="0" precision="FP32">
@@ -34375,7 +34375,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2335" name="Constant_715958" type="Const" version="opset1">
+		<layer id="2335" name="Constant_715962" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 136, 1, 1" offset="6267912" size="5440" />
 			<output>
 				<port id="0" precision="I8">
@@ -34386,7 +34386,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2336" name="Convert_715959" type="Convert" version="opset1">
+		<layer id="2336" name="Convert_715963" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -34405,7 +34405,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2337" name="Constant_715960" type="Const" version="opset1">
+		<layer id="2337" name="Constant_715964" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="6273352" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -35200,7 +35200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2399" name="Constant_715962" type="Const" version="opset1">
+		<layer id="2399" name="Constant_715966" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 40, 1, 1" offset="6274044" size="2560" />
 			<output>
 				<port id="0" precision="I8">
@@ -35211,7 +35211,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2400" name="Convert_715963" type="Convert" version="opset1">
+		<layer id="2400" name="Convert_715967" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35230,7 +35230,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2401" name="Constant_715964" type="Const" version="opset1">
+		<layer id="2401" name="Constant_715968" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="6276604" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -35559,7 +35559,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2426" name="Constant_715966" type="Const" version="opset1">
+		<layer id="2426" name="Constant_715970" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 48, 1, 1" offset="6277148" size="1152" />
 			<output>
 				<port id="0" precision="I8">
@@ -35570,7 +35570,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2427" name="Convert_715967" type="Convert" version="opset1">
+		<layer id="2427" name="Convert_715971" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35589,7 +35589,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2428" name="Constant_715968" type="Const" version="opset1">
+		<layer id="2428" name="Constant_715972" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="6278300" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -35762,7 +35762,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2440" name="Constant_715970" type="Const" version="opset1">
+		<layer id="2440" name="Constant_715974" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 24, 1, 1" offset="6278524" size="24" />
 			<output>
 				<port id="0" precision="I8">
@@ -35773,7 +35773,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2441" name="Convert_715971" type="Convert" version="opset1">
+		<layer id="2441" name="Convert_715975" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -35792,7 +35792,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2442" name="Constant_715972" type="Const" version="opset1">
+		<layer id="2442" name="Constant_715976" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="6278548" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -36065,7 +36065,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2462" name="Constant_715974" type="Const" version="opset1">
+		<layer id="2462" name="Constant_715978" type="Const" version="opset1">
 			<data element_type="i8" shape="384, 24, 1, 1" offset="6278568" size="9216" />
 			<output>
 				<port id="0" precision="I8">
@@ -36076,7 +36076,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2463" name="Convert_715975" type="Convert" version="opset1">
+		<layer id="2463" name="Convert_715979" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36095,7 +36095,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2464" name="Constant_715976" type="Const" version="opset1">
+		<layer id="2464" name="Constant_715980" type="Const" version="opset1">
 			<data element_type="f32" shape="384, 1, 1, 1" offset="6287784" size="1536" />
 			<output>
 				<port id="0" precision="FP32">
@@ -36406,7 +36406,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2486" name="Constant_715978" type="Const" version="opset1">
+		<layer id="2486" name="Constant_715982" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 384, 1, 1" offset="6293940" size="9216" />
 			<output>
 				<port id="0" precision="I8">
@@ -36417,7 +36417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2487" name="Convert_715979" type="Convert" version="opset1">
+		<layer id="2487" name="Convert_715983" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36436,7 +36436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2488" name="Constant_715980" type="Const" version="opset1">
+		<layer id="2488" name="Constant_715984" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="6303156" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -36652,7 +36652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2504" name="Constant_715982" type="Const" version="opset1">
+		<layer id="2504" name="Constant_715986" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 24, 1, 1" offset="6303364" size="2304" />
 			<output>
 				<port id="0" precision="I8">
@@ -36663,7 +36663,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2505" name="Convert_715983" type="Convert" version="opset1">
+		<layer id="2505" name="Convert_715987" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36682,7 +36682,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2506" name="Constant_715984" type="Const" version="opset1">
+		<layer id="2506" name="Constant_715988" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="6305668" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -36918,7 +36918,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2521" name="Constant_715986" type="Const" version="opset1">
+		<layer id="2521" name="Constant_715990" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 96, 1, 1" offset="6310280" size="2304" />
 			<output>
 				<port id="0" precision="I8">
@@ -36929,7 +36929,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2522" name="Convert_715987" type="Convert" version="opset1">
+		<layer id="2522" name="Convert_715991" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -36948,7 +36948,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2523" name="Constant_715988" type="Const" version="opset1">
+		<layer id="2523" name="Constant_715992" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="6312584" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -37743,7 +37743,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2585" name="Constant_715990" type="Const" version="opset1">
+		<layer id="2585" name="Constant_715994" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 24, 1, 1" offset="6313020" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -37754,7 +37754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2586" name="Convert_715991" type="Convert" version="opset1">
+		<layer id="2586" name="Convert_715995" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -37773,7 +37773,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2587" name="Constant_715992" type="Const" version="opset1">
+		<layer id="2587" name="Constant_715996" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="6314556" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -38167,7 +38167,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2616" name="Constant_715994" type="Const" version="opset1">
+		<layer id="2616" name="Constant_715998" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 64, 3, 3" offset="6315596" size="9216" />
 			<output>
 				<port id="0" precision="I8">
@@ -38178,7 +38178,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2617" name="Convert_715995" type="Convert" version="opset1">
+		<layer id="2617" name="Convert_715999" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38197,7 +38197,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2618" name="Constant_715996" type="Const" version="opset1">
+		<layer id="2618" name="Constant_716000" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="6324812" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -38359,7 +38359,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2629" name="Constant_715998" type="Const" version="opset1">
+		<layer id="2629" name="Constant_716002" type="Const" version="opset1">
 			<data element_type="i8" shape="1, 16, 1, 1" offset="6324944" size="16" />
 			<output>
 				<port id="0" precision="I8">
@@ -38370,7 +38370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2630" name="Convert_715999" type="Convert" version="opset1">
+		<layer id="2630" name="Convert_716003" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38389,7 +38389,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2631" name="Constant_716000" type="Const" version="opset1">
+		<layer id="2631" name="Constant_716004" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="6324960" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -38573,7 +38573,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2644" name="Constant_716002" type="Const" version="opset1">
+		<layer id="2644" name="Constant_716006" type="Const" version="opset1">
 			<data element_type="i8" shape="4, 1, 3, 3" offset="6325008" size="36" />
 			<output>
 				<port id="0" precision="I8">
@@ -38584,7 +38584,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2645" name="Convert_716003" type="Convert" version="opset1">
+		<layer id="2645" name="Convert_716007" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -38603,7 +38603,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="2646" name="Constant_716004" type="Const" version="opset1">
+		<layer id="2646" name="Constant_716008" type="Const" version="opset1">
 			<data element_type="f32" shape="4, 1, 1, 1" offset="6325044" size="16" />
 			<output>
 				<port id="0" precision="FP32">
@@ -41994,7 +41994,7 @@
 				</ignored_scope>
 				<model_type value="None" />
 				<preset value="mixed" />
-				<subset_size value="61" />
+				<subset_size value="75" />
 				<target_device value="ANY" />
 			</quantization>
 			<version value="3.4.0" />
