@@ -14,6 +14,7 @@ from isomer.media.reading import folder
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
+from isomer.tracking.clicks import ClickReader
 from isomer.tracking.close_up import Candidate
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
@@ -49,6 +50,23 @@ def test_the_box_of_a_portrait_gives_the_person_and_not_an_undecided_wall():
     with patch.object(Tracker, "close_up", return_value=close_up):
         logits = Tracker(Mock(), shot).segment(Prompt(0, 1, box=(0, 0, 1, 1)))
     assert np.array_equal(logits > 0, person > 0)
+
+
+@pytest.mark.parametrize("is_small_part_found", [True, False])
+def test_a_click_to_remove_leaves_most_of_an_object_about_which_sam_is_unsure(is_small_part_found):
+    def draw(left, right):
+        return np.where((left <= np.arange(100)) & (np.arange(100) < right), 8, -8) * np.ones((60, 1), np.float32)
+
+    def decode(add, remove=(), box=None):
+        parts = [Candidate(draw(30, 100), 0.55), Candidate(draw(70, 100), 0.6)][: 1 + is_small_part_found]
+        return [Candidate(draw(0, 2), 0.3)] if remove else parts
+
+    own = np.ones((60, 100), bool)
+    layers = Mock(mask=own, owners=own.view(np.uint8), probability=np.float32(own), mask_of=lambda _: own)
+    tracker = Mock(close_up=lambda *_: Mock(decode=decode))
+    _, logits = ClickReader(tracker, layers, 2, []).read(Prompt(0, 0, remove=((0.8, 0.5),)))
+    assert (logits[:, :70] > 0).all()
+    assert logits[30, 80] < 0
 
 
 def track_box(images):

@@ -29,6 +29,7 @@ _MAX_CONTACT = 0.35  # fraction of a mask's outline; one that borders more on an
 _MIN_CONTACT = 0.1  # the same for a missing thing, such as a tail
 _MIN_SHARE = 0.2  # fraction of an object from which on a piece of it may be another object
 _CLEAR = 0.82  # estimated IoU from which on a mask shows a thing of its own
+_LIKELY = 0.7  # the same for a mask that takes most of an object away
 _TIE = 0.03  # difference of estimated IoUs that means nothing
 _COVERAGE_WEIGHT = 0.5  # of covering the object so far, beside the estimated IoU, in the score of a mask
 _REACH = 0.005  # distance within which a point to remove finds an object, as a fraction of the frame's longer side
@@ -146,6 +147,7 @@ class ClickReader:
         remove = [*prompt.remove, *self._recall(add, is_inside=False)]
         parts = [thing for thing in self._filter(things, prompt.remove, add) if coverage(thing.mask, own) < 0.85]
         parts = [part for part in parts if coverage(part.mask, own) < _MIN_SHARE or _is_deep(clicked, part.mask & own)]
+        parts = [part for part in parts if coverage(part.mask, own) < 0.5 or part.quality > _LIKELY]
         removed = prefer_large(parts).mask if parts else clicked
         rest = subtract(own, removed)
         rest = rest if rest.any() else own
@@ -155,6 +157,8 @@ class ClickReader:
             candidates += close_up.decode([*add, *points[:count]], remove)
         candidates = self._filter(candidates, add, remove)
         best = max(candidates, key=lambda c: c.quality + iou(c.mask, rest) - coverage(c.mask, removed) / 2)
+        if coverage(best.mask, rest) < _MIN_SHARE / 2:  # SAM 2 sees nothing in the rest, and the shot would be emptied
+            best = Candidate(np.where(rest, CERTAIN, -CERTAIN), 0)
         # What is neither part of the best mask nor connected to the points is something else, such as a third dancer.
         others = subtract(own, best.mask)
         others &= ~touched_regions(others, clicked | removed)
