@@ -71,7 +71,10 @@ def test_overrides_change_nested_keys(config_file: Path) -> None:
         ("hardware.devices=many", "config_file.yaml: hardware.devices: "),
         ("optimizer.schedule=trapezoid", "optimizer: .*trapezoid"),
         ("optimizer.decay=2", "optimizer: .*trapezoid"),
-        ("optimizer={steps: 4, schedule: trapezoid, decay: 5}", "optimizer: decay is more than steps; change one of them$"),
+        (
+            "optimizer={steps: 4, schedule: trapezoid, decay: 5}",
+            "optimizer: decay is more than steps; change one of them$",
+        ),
         ("data.finish_sizes=[64]", "finish_sizes"),
         ("seed", "no override"),
         ("seed=[", "no valid YAML"),
