@@ -16,6 +16,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
 from isomer.process_settings import let_idle_threads_sleep
+from isomer.segment.appearance_features import Appearance
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.scene import Scene
 
@@ -139,7 +140,9 @@ def images(scene: Scene) -> list[np.ndarray]:
 @pytest.fixture
 def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let commands and batches, which take no backend object, segment what is not gray."""
+    undecided = Appearance(np.zeros((16, 16), np.float32), np.zeros((8, 8, 4), np.float32))
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
+    monkeypatch.setattr("isomer.segment.segmenter.load_appearance_network", lambda *_: lambda *_: undecided)
 
 
 @pytest.fixture

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from drawn_objects import ColorBackend
 
 from isomer import Segmenter, segment_video
 from isomer.batch import BatchOptions, Resources
@@ -243,9 +244,10 @@ def test_values_of_wrong_types_are_refused(name: str, value: object) -> None:
 def test_presets_set_only_options_without_a_value(quality: str) -> None:
     assert vars(SegmenterOptions(quality=quality).preset_values) == vars(QUALITY_PRESETS[quality])
     custom_values = QualityPreset(model="mine.onnx", size=96, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
+    alone = {"detail": 0} if quality == "best" else {"detail": 0, "appearance": 0}
     for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
-        expected = vars(QUALITY_PRESETS[quality]) | {name: value} | ({"detail": 0} if name == "model" else {})
+        expected = vars(QUALITY_PRESETS[quality]) | {name: value} | (alone if name == "model" else {})
         assert vars(options.preset_values) == expected
         assert {key: options.as_dict(VideoOptions)[key] for key in expected} == expected
 
@@ -340,3 +342,13 @@ def test_default_formats_and_all_flow_methods_exist() -> None:
 def test_argument_errors_can_be_pickled() -> None:
     error = pickle.loads(pickle.dumps(ArgumentError("size", 32, "too small")))
     assert (str(error), error.argument, error.value) == ("size=32: too small", "size", 32)
+
+
+def test_the_appearance_network_leaves_networks_of_users_alone_unless_it_is_asked_for() -> None:
+    for own in {"model": "mine.onnx"}, {"backend": ColorBackend()}:
+        assert SegmenterOptions(**own).preset_values.appearance == 0
+        assert SegmenterOptions(**own, appearance=128).preset_values.appearance == 128
+        assert SegmenterOptions(**own, passes=2).preset_values.appearance == 256
+    with pytest.raises(ArgumentError, match="3 passes need this network"):
+        SegmenterOptions(quality="best", appearance=0)
+    assert VideoOptions(appearance=128, detail=64).for_commercial_use().preset_values.appearance == 0

@@ -79,12 +79,13 @@ class QualityPreset:
     passes: int = 1
     precision: str = "int8"
     detail: int = 256
+    appearance: int = 256
 
 
 QUALITY_PRESETS = {
-    "fast": QualityPreset(size=256, detail=192),
+    "fast": QualityPreset(size=256, detail=192, appearance=224),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=4, passes=3),
+    "best": QualityPreset(size=512, key_interval=4, passes=3, appearance=320),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
@@ -92,6 +93,7 @@ _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
 _OPTIONS_WITH_WEIGHTS = {
     "model": (None, "a main network"),
     "detail": (0, "the weights detail"),
+    "appearance": (0, "the weights appearance"),
     "passes": (1, "the weights appearance"),
 }
 """Options that load weights which are not for commercial use, each with its value that loads none."""
@@ -219,14 +221,31 @@ class SegmenterOptions(OptionGroup):
         unit=" pixels",
         default_text=f"{_preset_text('detail')}; other models: 0",
     )
+    appearance: int | None = option(
+        None,
+        "keep objects whole, also at rest, with a second network on up to N x N pixels; 0 turns it off",
+        kind=int,
+        minimum=0,
+        maximum=1024,
+        unit=" pixels",
+        default_text=f"{_preset_text('appearance')}; other models in one pass: 0",
+    )
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        if self.appearance == 0 and (passes := self.preset_values.passes) > 1:
+            raise ArgumentError("appearance", 0, f"{passes} passes need this network; leave it out, or use passes=1")
 
     @property
     def preset_values(self) -> QualityPreset:
         """Values of the preset options: those given, and the quality preset's for the rest."""
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
         values = replace(QUALITY_PRESETS[self.quality], **given)
-        if self.detail is None and values.model != QualityPreset.model:
-            return replace(values, detail=0)  # so that an evaluation measures that model alone
+        is_other_model = values.model != QualityPreset.model  # an evaluation shall measure it alone
+        if self.detail is None and is_other_model:
+            values = replace(values, detail=0)
+        if self.appearance is None and values.passes == 1 and (is_other_model or not isinstance(self.backend, str)):
+            values = replace(values, appearance=0)
         return values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
@@ -322,12 +341,17 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     def preset_values(self) -> QualityPreset:
         """Values of the preset options; with `commercial`, those that need no other weights."""
         values = super().preset_values
-        return replace(values, passes=1, detail=0) if self.commercial else values
+        return replace(values, passes=1, detail=0, appearance=0) if self.commercial else values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
         """Return the values of the options that another group has too; with `commercial` there is no model."""
         values = super().as_dict(group)
         return values | {"model": None} if self.commercial and "model" in values else values
+
+    def for_commercial_use(self) -> VideoOptions:
+        """Return the options with `commercial`, and without those that it rules out."""
+        unset: dict[str, Any] = dict.fromkeys(_OPTIONS_WITH_WEIGHTS)
+        return replace(self, commercial=True, **unset)
 
     @property
     def needs_tracking(self) -> bool:

@@ -63,6 +63,8 @@ def resume_options(
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
     if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
         earlier["detail"] = 0
+    if options.appearance is None and not settings.get("appearance") and options.preset_values.passes == 1:
+        earlier["appearance"] = 0
     for values in _EARLIER_BEST:
         unset = {name: value for name, value in values.items() if getattr(options, name) is None}
         if options.quality == "best" and unset.items() <= settings.items():

@@ -1,7 +1,5 @@
 from __future__ import annotations
 
-from pathlib import Path
-
 import numpy as np
 import pytest
 
@@ -19,9 +17,9 @@ def create_sample(seed: int) -> Sample:
     top, left = random.integers(ROWS - 2), random.integers(COLUMNS - 2)
     grid[top : top + 3, left : left + 3] = 1
     features = np.repeat(grid[..., None], 768, 2) * np.linspace(-1, 1, 768)
-    details = [tuple(random.integers(0, 200, (2, 4 * ROWS, 4 * COLUMNS, 6), np.uint8))]
+    details = random.integers(0, 200, (4 * ROWS, 4 * COLUMNS, 6), np.uint8)
     target = grid.repeat(2, 0).repeat(2, 1)
-    return Sample(Path(str(seed)), features.astype(np.float16), details, target, np.ones_like(target))
+    return Sample(features.astype(np.float16), details, target, np.ones_like(target))
 
 
 def test_crops_of_features_and_target_are_aligned() -> None:
@@ -40,6 +38,6 @@ def test_a_head_learns_to_find_the_object() -> None:
     head = train(samples, 60)
     sample = create_sample(100)
     with torch.inference_mode():
-        details = torch.from_numpy(sample.details[0][0]).permute(2, 0, 1)[None].float() / 127.5 - 1
+        details = torch.from_numpy(sample.details).permute(2, 0, 1)[None].float() / 127.5 - 1
         logits = head(torch.from_numpy(sample.features)[None].float(), details)[0, 0].numpy()
     assert ((logits > 0) == (sample.target > 0.5)).mean() > 0.9

@@ -1,26 +1,33 @@
 from __future__ import annotations
 
+from pathlib import Path
+
 import numpy as np
 import pytest
 
 from isomer.errors import MissingPackageError
-from isomer.flow.correspondence import Correspondence
+from isomer.flow.correspondence import Correspondence, KeyFrameInterval
+from isomer.media import open_frames
 from isomer.runtime import Runtime
-from isomer.segment.appearance_features import Appearance, add_logits, load_appearance_network
+from isomer.segment.appearance_features import Appearance, add_logits, add_second_opinion, load_appearance_network
+from isomer.segment.key_frames import KeyFrame
+from isomer.segment.network_input import NetworkInput
 
 
-def test_runtimes_agree() -> None:
+@pytest.mark.parametrize("runtime", [Runtime("openvino", precision="int8"), Runtime("onnx")], ids=str)
+def test_integers_agree_with_floating_point(runtime: Runtime) -> None:
     pytest.importorskip("openvino")
     pytest.importorskip("onnxruntime")
-    image, flow_image = np.random.default_rng(0).integers(0, 256, (2, 64, 96, 3), np.uint8)
-    openvino_result, onnx_result = (
-        load_appearance_network(Runtime(runtime, precision="float"))(image, flow_image)
-        for runtime in ("openvino", "onnx")
+    image = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4"))).image
+    at_rest = np.full_like(image, 255)
+    expected, actual = (
+        load_appearance_network(other)(image, at_rest) for other in (Runtime("openvino", precision="float"), runtime)
     )
-    assert openvino_result.features.shape == (22, 33, 384)
-    assert openvino_result.logits.shape == (44, 66)
-    for first, second in zip(openvino_result, onnx_result, strict=True):
-        np.testing.assert_allclose(first, second, atol=0.05 * np.abs(second).max())
+    assert actual.features.shape == (14, 24, 384)
+    assert actual.logits.shape == (28, 48)
+    assert 0.01 < np.mean(expected.logits > 0) < 0.5
+    for first, second in zip(expected, actual, strict=True):
+        assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
 
 
 def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -41,6 +48,35 @@ def test_appearance_is_warped_along_the_flow() -> None:
 
 def test_logits_change_only_uncertain_pixels() -> None:
     probability = np.array([[0.5, 0.5, 0.98, 0.02]], np.float32)
-    corrected = add_logits(probability, np.array([[4, -4, -4, 4]], np.float32))
+    corrected = add_logits(probability, np.array([[3, -3, -3, 3]], np.float32))
     assert (corrected > 0.5).tolist() == [[True, False, True, False]]
     np.testing.assert_allclose(add_logits(probability, np.zeros((1, 4), np.float32)), probability, atol=0.01)
+
+
+def test_logits_make_no_object_of_an_empty_map() -> None:
+    logits = np.full((1, 2), 10, np.float32)
+    assert add_logits(np.array([[0.01, 0.02]], np.float32), logits).max() < 0.1
+    assert add_logits(np.array([[0.01, 0.4]], np.float32), logits).min() > 0.9
+
+
+@pytest.mark.parametrize(
+    ("confidence", "cuts", "expected"),
+    [(1, [], [0, 12, 24]), (1, [15], [0, 12, 15, 24]), (0.8, [], [0, 6, 12, 18, 24]), (0.5, [], [*range(0, 27, 3)])],
+)
+def test_the_network_runs_at_anchors_at_cuts_and_when_its_opinion_has_faded(confidence, cuts, expected) -> None:
+    link = Correspondence(np.zeros((8, 8, 2), np.float32), np.full((8, 8), confidence, np.float32))
+    positions = []
+
+    def compute(image, _):
+        positions.append(image.item())
+        return Appearance(np.full((4, 4), 3, np.float32), np.zeros((2, 2, 1), np.float32))
+
+    def key_frame(position):
+        inputs = NetworkInput(*np.full((2, 1, 1), position))
+        if position in (0, *cuts):
+            return KeyFrame(None, inputs, None, [None] * (3 if position else 1))
+        return KeyFrame(None, inputs, KeyFrameInterval(link, link, []), [None] * 3)
+
+    maps = ((key_frame(position), np.full((8, 8), 0.4, np.float32)) for position in range(0, 27, 3))
+    assert all(probability.min() > 0.8 for _, probability in add_second_opinion(maps, compute))
+    assert positions == expected

@@ -182,7 +182,7 @@ def test_two_passes_equal_one_if_the_second_changes_nothing(
     options: dict[str, object] = {"key_interval": 3, "views": 2, "edges": "map"}
     expected = list(segmenter(network, **options)(images))
     monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: probability)
-    monkeypatch.setattr("isomer.segment.first_pass.add_logits", lambda probability, logits: probability)
+    monkeypatch.setattr("isomer.segment.appearance_features.add_logits", lambda probability, logits: probability)
     actual = list(segmenter(network, **options, passes=2)(images))
     assert [result.index for result in actual] == [result.index for result in expected]
     for result_frame, expected_frame in zip(actual, expected, strict=True):

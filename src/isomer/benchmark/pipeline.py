@@ -37,8 +37,8 @@ if TYPE_CHECKING:
     from isomer.model.network import Isomer
 
 STAGES = (
-    *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "smoothing", "interpolation"),
-    *("detail", "upsample", "edges", "overlay and encode", "other"),
+    *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "smoothing"),
+    *("interpolation", "detail", "upsample", "edges", "overlay and encode", "other"),
 )
 """Stages of the pipeline, in order; `isomer.timing` marks them there. They overlap, so it takes less than their sum.
 

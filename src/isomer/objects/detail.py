@@ -27,6 +27,7 @@ _MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 _SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
 _ROUGH_WEIGHT = 0.15  # of the logits of the rough map, which is based on motion and on the neighboring frames
+_LARGE_WEIGHT = 2.0  # is added to it in a close-up of the whole frame, which shows no more than the other networks saw
 _BIAS = -0.5  # added to all logits: videos have more clutter around their objects than the photographs of the training
 _FAINT = -1.0  # logit above which refining the edges may turn a pixel into the object
 
@@ -67,7 +68,7 @@ class DetailRefiner:
                 "cues": cues[None],
             }
             logits = self._network(inputs)[0][0]
-            logits = _combine(logits, resize_map(part, *logits.shape))
+            logits = _combine(logits, resize_map(part, *logits.shape), part.size / refined.size)
             part[:] = to_probability(resize_map(logits, *part.shape))
         return refined
 
@@ -85,9 +86,9 @@ def _crop_cues(
     return downscale(compute_motion_cues(neighbors, resize_map(rough, *shape), _to_window(box, shape)), (side, side))
 
 
-def _combine(logits: NDArray[np.float32], rough: Probability) -> NDArray[np.float32]:
-    """Return the network's logits with the evidence of the rough map, and without regions that it does not touch."""
-    combined = logits + _ROUGH_WEIGHT * to_logits(rough) + _BIAS
+def _combine(logits: NDArray[np.float32], rough: Probability, share: float) -> NDArray[np.float32]:
+    """Return the logits of a share of the frame with the evidence of the rough map, in the regions that it touches."""
+    combined = logits + (_ROUGH_WEIGHT + _LARGE_WEIGHT * share**2) * to_logits(rough) + _BIAS
     is_speck = (combined > _FAINT) & ~touched_regions(combined > _FAINT, rough >= 0.5)
     return np.where(is_speck, _FAINT - 1, combined).astype(np.float32)
 

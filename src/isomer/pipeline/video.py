@@ -68,6 +68,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     smoothing: float | None = VideoOptions.smoothing,
     passes: int | None = VideoOptions.passes,
     detail: int | None = VideoOptions.detail,
+    appearance: int | None = VideoOptions.appearance,
     precision: str | None = VideoOptions.precision,
     edges: str = VideoOptions.edges,
     crop: str | Sequence[int] | None = VideoOptions.crop,

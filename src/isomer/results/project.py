@@ -58,11 +58,7 @@ class Project:
 
     def under_terms(self, options: VideoOptions) -> VideoOptions:
         """Return the options such that a project for commercial use stays one."""
-        return (
-            replace(options, commercial=True, model=None, passes=None, detail=None)
-            if self.options.commercial
-            else options
-        )
+        return options.for_commercial_use() if self.options.commercial else options
 
     def with_corrections(self, corrections: Sequence[Correction]) -> Project:
         """Return the project in the present format with other corrections; ValueError if one is impossible."""

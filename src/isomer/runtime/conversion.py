@@ -129,6 +129,14 @@ def write_onnx(model: onnx.ModelProto, path: str | Path) -> None:
         temporary.write_bytes(model.SerializeToString(deterministic=True))
 
 
+def name_nodes(graph: onnx.GraphProto) -> None:
+    """Put the name of its module and a slash before the name of each node."""
+    for node in graph.node:
+        for entry in node.metadata_props:
+            if entry.key == "pkg.torch.onnx.name_scopes":
+                node.name = f"{ast.literal_eval(entry.value)[-2]}/{node.name}"
+
+
 def store_as_float16(model: onnx.ModelProto) -> None:
     """Store kernels and matrices as float16, half the size; runtimes convert them to float32 when they read the file.
 
@@ -138,10 +146,7 @@ def store_as_float16(model: onnx.ModelProto) -> None:
     from onnx import TensorProto, helper, numpy_helper
 
     graph = model.graph
-    for node in graph.node:
-        for entry in node.metadata_props:
-            if entry.key == "pkg.torch.onnx.name_scopes":
-                node.name = f"{ast.literal_eval(entry.value)[-2]}/{node.name}"
+    name_nodes(graph)
     remove_debug_info(graph)
     casts = []
     for tensor in graph.initializer:

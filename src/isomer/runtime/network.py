@@ -52,24 +52,25 @@ def load_network(
     graph = spec.locate(f"{part}.onnx")
     assert graph, f"{name} has no part {part}"
     path = add_weights(graph.read_bytes(), fetch_weights(spec.hub)[1]) if spec.hub else graph
-    is_reduced = runtime.precision != "float"
 
-    def load(target: Runtime) -> NetworkFunction:
+    def load(target: Runtime, is_reduced: bool = runtime.precision != "float") -> NetworkFunction:
         if target.backend == "onnx":
             require(f"the network {name}", "onnx", "onnxruntime")
             return _load_in_onnxruntime(path, target.device, threads)
         require(f"the network {name}", "openvino", "openvino")
         # With PyTorch as the backend, results are the reference for the others.
-        int8 = is_reduced and target.device == "cpu" and runtime.backend != "torch" and find_int8_graph(name)
-        is_half = is_reduced and "bfloat16" in spec.precisions
-        return _load_in_openvino(int8 or path, target.device, threads, is_static, is_half)
+        is_int8 = is_reduced and "int8" in spec.precisions and target.device == "cpu" and runtime.backend != "torch"
+        is_half = is_reduced and "bfloat16" in spec.precisions and not is_int8
+        file = (is_int8 and find_int8_graph(name)) or path
+        return _load_in_openvino(file, target.device, threads, is_static, is_half, is_int8)
 
     target = runtime.on_device()
     if target is None:
         _note_missing_device(runtime.device)
     if target is None or target.device == "cpu":
         return load(runtime.on_cpu())
-    return SelfTest(name, target.device, partial(load, target), partial(load, runtime.on_cpu()))
+    # In integers, the processor's results would differ too much from those of a sound device.
+    return SelfTest(name, target.device, partial(load, target), partial(load, runtime.on_cpu(), is_reduced=False))
 
 
 class SelfTest:
@@ -117,9 +118,9 @@ def _note_missing_device(device: str) -> None:
 
 
 def _load_in_openvino(
-    path: Path | bytes, device: str, threads: int | None, is_static: bool, is_half: bool
+    path: Path | bytes, device: str, threads: int | None, is_static: bool, is_half: bool, is_int8: bool
 ) -> NetworkFunction:
-    from isomer.runtime.openvino_core import compile_model, core, fold_constants, ov
+    from isomer.runtime.openvino_core import compile_model, core, ov, to_float
 
     settings: dict[str, object] = {}
     if device == "cpu":
@@ -133,14 +134,13 @@ def _load_in_openvino(
     else:
         settings["INFERENCE_PRECISION_HINT"] = "f16" if is_half else "f32"
     lock = Lock()  # a request runs one inference at a time
-    is_int8 = isinstance(path, Path) and path.suffix == ".xml"
     is_slow_to_compile = is_int8 or device != "cpu"
     cache_folder = get_network_folder(path, ("openvino",)) if is_slow_to_compile and isinstance(path, Path) else None
 
     @lru_cache(maxsize=4)
     def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
         def read() -> ov.Model:
-            network = core().read_model(path) if is_int8 else fold_constants(core().read_model(path))
+            network = core().read_model(path) if is_int8 else to_float(core().read_model(path))
             if shapes:
                 network.reshape({name: ov.PartialShape(list(shape)) for name, shape in shapes.items()})
             return network

@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from contextlib import redirect_stdout
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,7 +20,10 @@ from isomer.runtime.conversion import INPUTS, create_graph, to_openvino
 from isomer.runtime.export import check_file, publish_files
 
 if TYPE_CHECKING:
+    import onnx
     import openvino as ov
+
+_Model = TypeVar("_Model", "ov.Model", "onnx.ModelProto")
 
 Sample = tuple[NDArray[np.uint8], NDArray[np.uint8]]
 """A frame and its flow image at the network's input size, uint8 [1, H, W, 3] each."""
@@ -76,7 +79,9 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
     return agreement
 
 
-def quantize(model: ov.Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str]) -> ov.Model:
+def quantize(
+    model: _Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str], *, is_transformer: bool = False
+) -> _Model:
     """Return a model in 8-bit integers, but for the nodes whose names match; samples are its inputs by name."""
     from isomer.runtime.openvino_core import hide_packages
 
@@ -84,16 +89,21 @@ def quantize(model: ov.Model, samples: Sequence[dict[str, NDArray[Any]]], float_
         import nncf
 
     nncf.set_log_level(logging.ERROR)
+    # Weights of seven bits: processors without VNNI add pairs of products in 16 bits, which could overflow.
+    advanced = nncf.AdvancedQuantizationParameters(
+        overflow_fix=nncf.OverflowFix.ENABLE, disable_bias_correction=is_transformer
+    )
     with redirect_stdout(sys.stderr):  # it prints its progress
-        return nncf.quantize(
+        quantized: _Model = nncf.quantize(
             model,
             nncf.Dataset(samples),
             subset_size=len(samples),
             preset=nncf.QuantizationPreset.MIXED,
-            # Weights of seven bits: processors without VNNI add pairs of products in 16 bits, which could overflow.
-            advanced_parameters=nncf.AdvancedQuantizationParameters(overflow_fix=nncf.OverflowFix.ENABLE),
+            model_type=nncf.ModelType.TRANSFORMER if is_transformer else None,
+            advanced_parameters=advanced,
             ignored_scope=nncf.IgnoredScope(patterns=float_nodes, validate=False),
         )
+    return quantized
 
 
 def _compare(reference: Backend, quantized: Backend, samples: Sequence[Sample]) -> Agreement:

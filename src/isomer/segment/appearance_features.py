@@ -2,23 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import Flow
+from isomer.flow import ANCHOR_INTERVAL, Flow
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import warp_backward
 from isomer.masks import Probability
 from isomer.networks.appearance import create_inputs
+from isomer.options import QualityPreset
 from isomer.runtime import Runtime
+from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import load_network
+from isomer.segment.key_frames import KeyFrame
+from isomer.timing import timed
 
-_WEIGHT = np.float32(0.4)
-"""Weight of the network's logits in those of the maps; chosen on the held-out sequences."""
+_FADED = 0.7  # fraction of its evidence for the object below which an opinion that follows the flow is renewed
+_TRACE = 0.3  # probability in a map from which on the opinion has full weight
+_CERTAIN = 4  # logit from which on a cell has full evidence
 
 
 class Appearance(NamedTuple):
@@ -31,6 +37,11 @@ class Appearance(NamedTuple):
 
     logits: NDArray[np.float32]
     features: NDArray[np.float32]
+
+    @property
+    def evidence(self) -> float:
+        """Sum of the logits that speak for the object."""
+        return float(self.logits.clip(0, _CERTAIN).sum())
 
     def follow(self, correspondence: Correspondence) -> Appearance:
         """Return the same for another frame, given the correspondence from there to this one.
@@ -51,17 +62,50 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Appearance
 """Function from an RGB image and its flow image, both uint8 [H, W, 3]."""
 
 
-def load_appearance_network(runtime: Runtime = Runtime()) -> AppearanceFunction:
-    """Load the network; raises MissingPackageError if the backend is not installed."""
-    run = load_network("appearance", runtime)
+def load_appearance_network(runtime: Runtime = Runtime(), size: int = QualityPreset.appearance) -> AppearanceFunction:
+    """Load the network for inputs of about `size`² pixels; raises MissingPackageError without the backend."""
+    run = load_network("appearance", runtime, threads=max(usable_cores() // 2, 1), is_static=False)
 
+    @timed("appearance")
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Appearance:
-        [patches] = run(create_inputs(image, flow_image))
+        [patches] = run(create_inputs(image, flow_image, size))
         rows, columns = patches.shape[1:3]
         quarters = patches[0, ..., :4].reshape(rows, columns, 2, 2)
         return Appearance(quarters.transpose(0, 2, 1, 3).reshape(2 * rows, 2 * columns), patches[0, ..., 4:].copy())
 
     return compute
+
+
+def add_second_opinion(
+    key_frames: Iterable[tuple[KeyFrame, Probability]],
+    compute: AppearanceFunction,
+    features: deque[NDArray[np.float32]] | None = None,
+) -> Iterator[tuple[KeyFrame, Probability]]:
+    """Yield the key frames with the logits of the appearance network added to their maps.
+
+    The network is slow, so its result follows the flow until too much of it has faded. It also runs at every anchor, so
+    that the shards of a video have the same maps.
+
+    Args:
+        key_frames: Key frames from the start of a stream, each with its probability map.
+        compute: Runs the network.
+        features: Gets the features of each key frame.
+    """
+    appearance: Appearance | None = None
+    position, needed = -1, 0.0
+    for key_frame, probability in key_frames:
+        position += len(key_frame.flows)  # one for each frame since the key frame before
+        interval = key_frame.interval if position % ANCHOR_INTERVAL else None
+        appearance = appearance.follow(interval.backward) if appearance and interval else None
+        if appearance is None or appearance.evidence < needed:
+            assert key_frame.network_input is not None
+            images, flows = key_frame.network_input
+            appearance = compute(images[0], flows[0])
+            needed = _FADED * appearance.evidence
+        if features is not None:
+            features.append(appearance.features)
+        yield key_frame, add_logits(probability, appearance.logits)
+        del key_frame, interval  # their frames may be large
 
 
 def _resize_flow(flow: Flow, height: int, width: int) -> Flow:
@@ -78,9 +122,12 @@ def _look_up(features: NDArray[np.float32], flow: Flow) -> NDArray[np.float32]:
 
 
 def add_logits(probability: Probability, logits: NDArray[np.float32]) -> Probability:
-    """Return a probability map that follows the logits of a coarser grid where it is undecided."""
+    """Return a probability map with the logits of a coarser grid added to its own.
+
+    They count less if the map has no trace of an object, because the network finds one in any texture.
+    """
     height, width = probability.shape
     enlarged = cv2.resize(logits, (width, height), interpolation=cv2.INTER_LINEAR)
     margin = np.float32(0.01)  # limits the network's own logits to 4.6
     own = np.log((probability + margin) / (1 + margin - probability))
-    return np.asarray(1 / (1 + np.exp(-own - _WEIGHT * enlarged)), np.float32)
+    return np.asarray(1 / (1 + np.exp(-own - min(probability.max() / _TRACE, 1) * enlarged)), np.float32)

@@ -1,4 +1,4 @@
-"""The first of several passes over a video: it corrects the maps and learns what the main object looks like."""
+"""The first of several passes over a video: it learns what the main object looks like."""
 
 from __future__ import annotations
 
@@ -13,28 +13,21 @@ from isomer.masks import Probability, remove_regions
 from isomer.media import Frame
 from isomer.runtime import Runtime
 from isomer.segment.appearance import AppearanceModel
-from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
 from isomer.segment.key_frames import KeyFrame
 from isomer.segment.network_input import PreparedFrame
 from isomer.segment.third_pass import redraw_main_object
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
 
-_APPEARANCE_INTERVALS = {2: 6, 3: 12}
-"""Frames between two runs of the slow appearance network, by the number of passes; the flow carries its results."""
-
 
 class FirstPass:
     """Results of the first pass, for the later ones; a context manager.
 
-    Args:
-        compute_appearance: Runs the appearance network, see `isomer.segment.appearance_features`.
-        passes: Number of passes, 2 or 3.
+    Attributes:
+        features: Appearance features of the key frames that `learn` has yet to see; the pass appends them.
     """
 
-    def __init__(self, compute_appearance: AppearanceFunction, passes: int = 2) -> None:
-        self._appearance_interval = _APPEARANCE_INTERVALS[passes]
-        self._compute_appearance = compute_appearance
-        self._features: deque[NDArray[np.float32]] = deque()  # of key frames that `learn` has yet to see
+    def __init__(self) -> None:
+        self.features: deque[NDArray[np.float32]] = deque()
         self._appearance = AppearanceModel()
         self._maps, self._redrawn = Spool(np.uint8), Spool(np.uint8)
         self._roles: list[tuple[bool, bool]] = []  # `is_key` and `starts_shot` of every frame
@@ -54,29 +47,13 @@ class FirstPass:
             self._roles.append((prepared.is_key, prepared.starts_shot))
             yield prepared
 
-    def correct(self, key_frames: Iterable[tuple[KeyFrame, Probability]]) -> Iterator[tuple[KeyFrame, Probability]]:
-        """Yield the key frames with maps that the appearance network has corrected."""
-        appearance: Appearance | None = None
-        age = 0  # of `appearance`, in frames
-        for key_frame, probability in key_frames:
-            interval = key_frame.interval
-            age += len(interval.between) + 1 if interval else 0
-            if appearance and interval and age < self._appearance_interval:
-                appearance = appearance.follow(interval.backward)
-            else:
-                assert key_frame.network_input is not None
-                images, flows = key_frame.network_input
-                appearance, age = self._compute_appearance(images[0], flows[0]), 0
-            self._features.append(appearance.features)
-            yield key_frame, add_logits(probability, appearance.logits)
-
     def learn(self, key_frames: Iterable[tuple[KeyFrame, Probability]]) -> None:
-        """Store the corrected maps of the key frames and learn from them what the main object looks like."""
+        """Store the maps of the key frames and learn from them what the main object looks like."""
         for key_frame, probability in key_frames:
             flow = key_frame.interval.backward.flow if key_frame.interval else None
             stored = probability_to_uint8(probability)
             self._maps.append(stored)
-            self._appearance.add(probability_from_uint8(stored), self._features.popleft(), flow)
+            self._appearance.add(probability_from_uint8(stored), self.features.popleft(), flow)
 
     def replay(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
         """Yield the same frames of a later pass, with the same key frames and without network inputs."""

@@ -30,7 +30,7 @@ from isomer.options import SegmenterOptions, VideoOptions, parse_crop
 from isomer.prefetch import Stages
 from isomer.runtime import Backend, Runtime, create_backend
 from isomer.runtime.machine import usable_cores
-from isomer.segment.appearance_features import load_appearance_network
+from isomer.segment.appearance_features import add_second_opinion, load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
 from isomer.segment.edges.stream import refine_edges
 from isomer.segment.first_pass import FirstPass
@@ -83,6 +83,7 @@ class Segmenter:
         smoothing: float | None = SegmenterOptions.smoothing,
         passes: int | None = SegmenterOptions.passes,
         detail: int | None = SegmenterOptions.detail,
+        appearance: int | None = SegmenterOptions.appearance,
         precision: str | None = SegmenterOptions.precision,
         edges: str = SegmenterOptions.edges,
         crop: str | Sequence[int] | None = SegmenterOptions.crop,
@@ -101,7 +102,9 @@ class Segmenter:
         estimator = create_flow(preset.flow, self.runtime) if isinstance(preset.flow, str) else preset.flow
         self._inputs = InputBuilder(estimator, preset, self._backend.stride, max_step)
         self._runner = BatchRunner(self._backend, batch, preset.views)
-        self._compute_appearance = load_appearance_network(self.runtime) if preset.passes > 1 else None
+        self._compute_appearance = None
+        if preset.appearance:
+            self._compute_appearance = load_appearance_network(self.runtime, min(preset.appearance, preset.size))
         self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset
         self._edges = edges
@@ -156,11 +159,14 @@ class Segmenter:
         return (prepared.network_input for prepared in prepared_frames if prepared.network_input)
 
     def warm_up(self, width: int, height: int) -> None:
-        """Run the network once for frames of this size, so that the first frame does not wait for it to compile."""
+        """Run the networks once for frames of this size, so that the first frame does not wait for them to compile."""
         if self._window is not None:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
         self._refiner.warm_up()
+        if self._compute_appearance:
+            blank = np.zeros((*self._inputs.network_size(width, height)[::-1], 3), np.uint8)
+            self._compute_appearance(blank, blank)
 
     def _open_passes(self, frames: Frames) -> list[Iterator[Frame]]:
         """Return the frames of each pass."""
@@ -206,11 +212,11 @@ class Segmenter:
                 parking = stages.enter_context(closing(FrameParking(self._preset.size)))
                 frames = map(parking.park, frames)
             frames = stages.prefetch(frames, min(self._ahead, 1) if is_large else self._ahead)
-            if self._compute_appearance is None:
+            if len(passes) == 1:
                 key_frames = stages.prefetch(self._group(self._inputs.prepare(frames), needs_flow))
                 maps = self._run(key_frames, stages)
             else:
-                first_pass = stages.enter_context(FirstPass(self._compute_appearance, len(passes)))
+                first_pass = stages.enter_context(FirstPass())
                 with Stages(stages.ahead) as first_stages:
                     recorded = first_pass.record(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
@@ -239,8 +245,9 @@ class Segmenter:
         return FrameMaps(whole_frame, values, main_values, rough.flow)
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
-        needs_matches = self._preset.smoothing > 0 or self._preset.key_interval > 1 or self._preset.passes > 1
-        matcher = KeyFrameMatcher(self._preset.size) if needs_matches or self._preset.detail else None
+        preset = self._preset
+        needs_matches = preset.smoothing or preset.key_interval > 1 or preset.appearance or preset.detail
+        matcher = KeyFrameMatcher(preset.size) if needs_matches else None
         backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
         frames = timed_items("cuts", iter(frames))
         return timed_items("matching", group_by_key_frame(frames, matcher, backward_flow if needs_flow else None))
@@ -250,8 +257,8 @@ class Segmenter:
     ) -> Iterator[tuple[KeyFrame, Probability]]:
         """Yield the key frames with their smoothed probability maps."""
         maps = timed_items("network", self._runner.run(key_frames, self._backend.workers if stages.ahead else 1))
-        if first_pass:
-            maps = first_pass.correct(maps)
+        if self._compute_appearance:
+            maps = add_second_opinion(maps, self._compute_appearance, first_pass.features if first_pass else None)
         return smooth(maps, self._preset.smoothing) if self._preset.smoothing else maps
 
 

@@ -139,7 +139,7 @@ class Job:
     def complete(self, options: VideoOptions) -> VideoOptions:
         """Return the options of the server with the quality of this job, and with its terms."""
         if self.commercial:
-            return replace(options, quality=self.quality, commercial=True, model=None, detail=None, passes=None)
+            return replace(options.for_commercial_use(), quality=self.quality)
         return replace(options, quality=self.quality, commercial=False)
 
     def check_frame(self, index: int) -> None:

@@ -104,11 +104,11 @@ NETWORKS = {
         ),
         NetworkSpec(
             "appearance",
-            "compares regions",
+            "keeps objects whole",
             License(f"{APACHE.name} AND {NON_COMMERCIAL.name}", False),
             ("appearance.onnx",),
-            376,
-            ("float32", "bfloat16"),
+            256,
+            ("float32", "bfloat16", "int8"),
         ),
         NetworkSpec(
             "sam2",

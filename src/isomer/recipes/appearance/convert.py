@@ -1,22 +1,30 @@
-"""Converts the network behind `isomer.segment.appearance` to ONNX.
+r"""Converts the network behind `isomer.segment.appearance_features` to ONNX.
 
-    python -m isomer.recipes.appearance.convert dinov2-small/model.safetensors head.safetensors appearance.onnx
+    python -m isomer.recipes.appearance.convert dinov2-small/model.safetensors head.safetensors appearance.onnx \
+        --images FOLDER
 
-joins the published weights `facebook/dinov2-small` with a head from `train.py`. It needs the extra `export`.
+joins the published weights `facebook/dinov2-small` with a head of `train.py`. It needs the extras `export` and `int8`.
 """
 
 from __future__ import annotations
 
 import argparse
+from collections.abc import Sequence
 from pathlib import Path
 
+import numpy as np
 import torch
+from numpy.typing import NDArray
 from safetensors.torch import load_file
 from torch.export import Dim
 
+from isomer.networks.appearance import create_inputs
 from isomer.recipes.appearance.network import DETAIL, PATCH, AppearanceNetwork, convert_published
 from isomer.recipes.arguments import run_recipe
-from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
+from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
+from isomer.runtime.quantization import quantize
+from isomer.synthetic.cutout_images import CutoutFolder
+from isomer.weights import NETWORKS
 
 NOTICE = (
     "DINOv2 (facebook/dinov2-small), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
@@ -24,6 +32,9 @@ NOTICE = (
     "and joined with a head under LicenseRef-Isomer-Weights."
 )
 """Stored in the converted files, as section 4b of the license demands."""
+
+_CALIBRATION = 32  # images that determine the ranges of 8-bit integers
+_FLOAT = [r"(?!encoder\.blocks\.).*"]  # nodes that take little time
 
 
 def load_network(encoder: str | Path, head: str | Path) -> AppearanceNetwork:
@@ -34,8 +45,11 @@ def load_network(encoder: str | Path, head: str | Path) -> AppearanceNetwork:
     return network.eval()
 
 
-def export_appearance(network: AppearanceNetwork, path: str | Path) -> None:
-    """Write the network as an ONNX file from `image` and `details` to `patches`, with 8-bit weights."""
+def export_appearance(network: AppearanceNetwork, path: str | Path, images: Sequence[NDArray[np.uint8]] = ()) -> None:
+    """Write the network as an ONNX file from `image` and `details` to `patches`, with 8-bit weights.
+
+    With some RGB images to calibrate on, the encoder also computes in 8-bit integers.
+    """
     height, width = 6, 8
     inputs = {
         "image": torch.zeros(1, height * PATCH, width * PATCH, 3, dtype=torch.uint8),
@@ -44,6 +58,10 @@ def export_appearance(network: AppearanceNetwork, path: str | Path) -> None:
     rows, columns = Dim("rows", min=2, max=256), Dim("columns", min=2, max=256)
     sizes = ({1: PATCH * rows, 2: PATCH * columns}, {1: DETAIL * rows, 2: DETAIL * columns})
     model = export_onnx(network, inputs, sizes, "patches").model_proto
+    if images:
+        name_nodes(model.graph)
+        samples = [create_inputs(image, np.full_like(image, 255), NETWORKS["appearance"].size) for image in images]
+        model = quantize(model, samples, _FLOAT, is_transformer=True)
     store_as_int8(model)
     model.doc_string = NOTICE
     write_onnx(model, path)
@@ -55,8 +73,13 @@ def main() -> None:
     parser.add_argument("encoder", type=Path, help="published weights of DINOv2")
     parser.add_argument("head", type=Path, help="trained head")
     parser.add_argument("out", type=Path, help="output file")
+    parser.add_argument("--images", type=Path, help="folder with images and masks, to compute in 8-bit integers")
     arguments = parser.parse_args()
-    export_appearance(load_network(arguments.encoder, arguments.head), arguments.out)
+    network, images = load_network(arguments.encoder, arguments.head), []
+    if arguments.images:
+        folder = CutoutFolder(arguments.images)
+        images = [folder[index].image for index in range(0, len(folder), -(-len(folder) // _CALIBRATION))]
+    export_appearance(network, arguments.out, images)
 
 
 if __name__ == "__main__":
