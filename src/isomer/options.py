@@ -85,7 +85,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, appearance=224),
     "default": QualityPreset(),
-    "best": QualityPreset(size=512, key_interval=4, passes=3, appearance=320),
+    "best": QualityPreset(key_interval=4, passes=3),
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 

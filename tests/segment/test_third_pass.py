@@ -63,3 +63,13 @@ def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path
     settings = dict(zip(("views", "passes", "precision"), stored, strict=True))
     preset = resume_options(VideoOptions(quality="best"), settings, tmp_path, BATCH_MANIFEST).preset_values
     assert (preset.views, preset.passes, preset.precision) == stored
+
+
+def test_a_companion_that_touches_the_tracked_object_stays(color_sam):
+    boxes = [
+        MovingBox(RED, (70, 90), lambda n: (60 + 2 * n, 50)),
+        MovingBox(BLUE, (40, 70), lambda n: (130 + 2 * n, 60)),
+    ]
+    frames, truths = zip(*render_boxes(boxes, 6), strict=True)
+    results = Segmenter(passes=3, key_interval=1, backend=ColorBackend())([frame.image for frame in frames])
+    assert min(iou(result.mask(), truth > 0) for result, truth in zip(results, truths, strict=True)) > 0.9

@@ -7,10 +7,16 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
+import numpy as np
+from numpy.typing import NDArray
+
 from isomer.datasets.images import pair_with_masks
 from isomer.datasets.layouts import find_sequences
 from isomer.datasets.sequences import VideoSequence
 from isomer.errors import InputError, brief
+from isomer.synthetic.cutout_images import CutoutFolder
+
+_CALIBRATION = 32  # images that determine the ranges of 8-bit integers
 
 
 def run_recipe(main: Callable[[], None]) -> None:
@@ -46,3 +52,16 @@ def list_videos(arguments: argparse.Namespace) -> list[VideoSequence]:
     """Return the sequences of `--videos` without those of `--exclude`."""
     videos = (video for dataset in arguments.videos for video in find_sequences(dataset))
     return [video for video in videos if video.name not in arguments.exclude]
+
+
+def add_calibration_option(parser: argparse.ArgumentParser) -> None:
+    """Add the option of a converter whose network can compute in 8-bit integers."""
+    parser.add_argument("--images", type=Path, help="folder with images and masks, to compute in 8-bit integers")
+
+
+def read_calibration_images(arguments: argparse.Namespace) -> list[NDArray[np.uint8]]:
+    """Return some of the RGB images of that option, evenly spaced; none without it."""
+    if not arguments.images:
+        return []
+    folder = CutoutFolder(arguments.images)
+    return [folder[index].image for index in range(0, len(folder), -(-len(folder) // _CALIBRATION))]

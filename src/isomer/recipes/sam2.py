@@ -1,25 +1,32 @@
 """Converts SAM 2 to the four ONNX files behind `isomer.networks.sam2`.
 
-    python -m isomer.recipes.sam2 facebook/sam2.1-hiera-tiny src/isomer/weights
+    python -m isomer.recipes.sam2 facebook/sam2.1-hiera-tiny src/isomer/weights --images FOLDER
 
-It needs the extra `export` and the package `transformers`, whose layers these modules connect.
+It needs the extras `export` and `int8` and the package `transformers`, whose layers these modules connect.
 """
 
 from __future__ import annotations
 
 import argparse
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+import numpy as np
 import torch
 import torch.nn.functional as F
+from numpy.typing import NDArray
 from torch import Tensor, nn
 from torch.export import Dim
 from transformers import Sam2VideoConfig, Sam2VideoModel
+from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleAttention, do_pool
 from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
-from isomer.networks.sam2 import MASK_SIDE, SIDE
-from isomer.recipes.arguments import run_recipe
-from isomer.runtime.conversion import export_onnx, store_as_int8, write_onnx
+from isomer.media.images.resize import resize_image
+from isomer.networks.sam2 import MASK_SIDE, SIDE, PointKind
+from isomer.recipes.arguments import add_calibration_option, read_calibration_images, run_recipe
+from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
+from isomer.runtime.network import Inputs
+from isomer.runtime.quantization import quantize
 
 NOTICE = (
     "SAM 2.1 (facebook/sam2.1-hiera-tiny), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
@@ -29,6 +36,7 @@ NOTICE = (
 """Stored in the converted files, as section 4b of the license demands."""
 
 _CELLS = SIDE // 16  # side of the coarsest features
+_FLOAT = {"encoder": [r"(?!.*backbone\.blocks\.).*"], "memory_attention": []}  # nodes that take little time
 
 
 def resize_config(config: Sam2VideoConfig) -> Sam2VideoConfig:
@@ -45,6 +53,37 @@ class _Part(nn.Module):
         self.sam = sam
 
 
+class _WindowAttention(nn.Module):
+    """The library's attention in windows [B, H, W, C], for speed with three projections in place of a split."""
+
+    def __init__(self, attention: Sam2MultiScaleAttention) -> None:
+        super().__init__()
+        self.heads, self.stride, self.proj = attention.num_attention_heads, attention.query_stride, attention.proj
+        self.projections = nn.ModuleList(nn.Linear(attention.dim, attention.dim_out) for _ in range(3))
+        for name, values in attention.qkv.named_parameters():
+            for projection, part in zip(self.projections, values.detach().chunk(3), strict=True):
+                setattr(projection, name, nn.Parameter(part.clone()))
+
+    def forward(self, hidden_states: Tensor, **_: object) -> Tensor:
+        query, key, value = (projection(hidden_states.flatten(1, 2)) for projection in self.projections)
+        query = do_pool(query.unflatten(1, hidden_states.shape[1:3]), self.stride)
+        heads = (x.unflatten(2, (self.heads, -1)).transpose(1, 2) for x in (query.flatten(1, 2), key, value))
+        attended: Tensor = self.proj(F.scaled_dot_product_attention(*heads).transpose(1, 2).flatten(2))
+        return attended.view(query.shape)
+
+
+class _OnTokens(nn.Module):
+    """Applies layers to a grid [B, H, W, C] as a list of tokens, for which OpenVINO has faster integer kernels."""
+
+    def __init__(self, layers: nn.Module) -> None:
+        super().__init__()
+        self.layers = layers
+
+    def forward(self, grid: Tensor) -> Tensor:
+        tokens: Tensor = self.layers(grid.flatten(1, 2))
+        return tokens.view(grid.shape)
+
+
 class Encoder(_Part):
     """From an RGB image, uint8 [S, S, 3], to features [1, C, S / s, S / s] at the strides s = 4, 8 and 16."""
 
@@ -54,8 +93,13 @@ class Encoder(_Part):
         backbone = sam.vision_encoder.backbone
         resize = F.interpolate(torch.eye(7)[None, None], (MASK_SIDE, 7), mode="bicubic")[0, 0]
         backbone._get_pos_embed = lambda _: (
-            resize @ backbone.pos_embed @ resize.T + backbone.pos_embed_window.tile(MASK_SIDE // 8, MASK_SIDE // 8)
+            # NNCF takes no matrix product of two constants.
+            torch.einsum("bcyj,xj->bcyx", torch.einsum("yi,bcij->bcyj", resize, backbone.pos_embed), resize)
+            + backbone.pos_embed_window.tile(MASK_SIDE // 8, MASK_SIDE // 8)
         ).permute(0, 2, 3, 1)
+        for block in backbone.blocks:
+            if not isinstance(block.attn, _WindowAttention):
+                block.attn, block.mlp = _WindowAttention(block.attn), _OnTokens(block.mlp)
 
     def forward(self, image: Tensor) -> tuple[Tensor, Tensor, Tensor]:
         """Return the features."""
@@ -149,16 +193,35 @@ def _halves(projection: nn.Linear, x: Tensor) -> list[Tensor]:
 
 
 def _attend(queries: Tensor, keys: Tensor, values: Tensor) -> Tensor:
-    return torch.softmax(queries / 16 @ keys.T, -1) @ values
+    scores = (queries / 16)[None, None] @ keys.T[None, None]  # in four dimensions OpenVINO fuses the three steps
+    return (torch.softmax(scores, -1) @ values[None, None])[0, 0]
+
+
+def _remember(sam: Sam2VideoModel, images: Sequence[Inputs]) -> Iterator[Inputs]:
+    """Yield inputs of the memory attention: each image with the thing at its center, and those of earlier images."""
+    memories, pointers, center = [], [], torch.tensor([(0.5, 0.5, PointKind.INSIDE), (0, 0, PointKind.NOTHING)])
+    for inputs in images:
+        fine, middle, coarse = Encoder(sam)(torch.from_numpy(inputs["image"]))
+        logits, _, pointer, _ = Decoder(sam)(fine, middle, coarse, torch.zeros(MASK_SIDE, MASK_SIDE), center)
+        mask = F.interpolate(logits[None], (SIDE, SIDE), mode="bilinear")[0, -1].sigmoid()
+        memories.append(MemoryEncoder(sam)(coarse, mask))
+        pointers.append(pointer[-1])
+        recent = {"coarse": coarse, "memories": torch.stack(memories[-2:]), "pointers": torch.stack(pointers[-2:])}
+        yield {name: values.numpy() for name, values in recent.items()} | {"ages": np.arange(len(memories[-2:]))}
 
 
 @torch.no_grad()
-def export_sam2(sam: Sam2VideoModel, folder: Path) -> None:
-    """Write the four ONNX files with 8-bit weights."""
+def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.uint8]] = ()) -> None:
+    """Write the four ONNX files with 8-bit weights; with RGB images to calibrate on, two compute with them."""
+    encoder_samples = [{"image": resize_image(image, (SIDE, SIDE))} for image in images]
+    samples = {"encoder": encoder_samples, "memory_attention": list(_remember(sam, encoder_samples))}
 
     def write(name: str, part: _Part, outputs: str, fixed: dict[str, Tensor], **lists: Tensor) -> None:
         sizes = [None] * len(fixed) + [{0: Dim.DYNAMIC}] * len(lists)
         model = export_onnx(part.eval(), fixed | lists, sizes, *outputs.split()).model_proto
+        if samples.get(name):
+            name_nodes(model.graph)
+            model = quantize(model, samples[name], _FLOAT[name], is_transformer=True)
         store_as_int8(model)
         model.doc_string = NOTICE
         write_onnx(model, folder / f"sam2_{name}.onnx")
@@ -178,9 +241,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("model", help="name on the Hugging Face Hub, or a folder with its files")
     parser.add_argument("out", type=Path, help="output folder")
+    add_calibration_option(parser)
     arguments = parser.parse_args()
+    images = read_calibration_images(arguments)
     config = resize_config(Sam2VideoConfig.from_pretrained(arguments.model))
-    export_sam2(Sam2VideoModel.from_pretrained(arguments.model, config=config, use_safetensors=True), arguments.out)
+    sam = Sam2VideoModel.from_pretrained(arguments.model, config=config, use_safetensors=True)
+    export_sam2(sam, arguments.out, images)
 
 
 if __name__ == "__main__":

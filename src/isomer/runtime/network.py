@@ -52,6 +52,7 @@ def load_network(
     graph = spec.locate(f"{part}.onnx")
     assert graph, f"{name} has no part {part}"
     path = add_weights(graph.read_bytes(), fetch_weights(spec.hub)[1]) if spec.hub else graph
+    int8 = graph if graph.name in spec.quantized else find_int8_graph(name)
 
     def load(target: Runtime, is_reduced: bool = runtime.precision != "float") -> NetworkFunction:
         if target.backend == "onnx":
@@ -59,10 +60,10 @@ def load_network(
             return _load_in_onnxruntime(path, target.device, threads)
         require(f"the network {name}", "openvino", "openvino")
         # With PyTorch as the backend, results are the reference for the others.
-        is_int8 = is_reduced and "int8" in spec.precisions and target.device == "cpu" and runtime.backend != "torch"
-        is_half = is_reduced and "bfloat16" in spec.precisions and not is_int8
-        file = (is_int8 and find_int8_graph(name)) or path
-        return _load_in_openvino(file, target.device, threads, is_static, is_half, is_int8)
+        if int8 and is_reduced and target.device == "cpu" and runtime.backend != "torch":
+            return _load_in_openvino(int8, "cpu", threads, is_static, is_half=False, is_int8=True)
+        is_half = is_reduced and "bfloat16" in spec.precisions
+        return _load_in_openvino(path, target.device, threads, is_static, is_half, is_int8=False)
 
     target = runtime.on_device()
     if target is None:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from itertools import islice, pairwise
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 
@@ -19,10 +20,13 @@ from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.segment.main_object import keep_main_object
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
+from isomer.tracking.geometry import subtract
 from isomer.tracking.proposers import propose_from_maps
 from isomer.tracking.session import Session
 
 _MAX_SPAN = 100  # key frames that share their prompts: in a long shot the main object may change
+_LARGE = 0.2  # fraction of the tracker's mask from which on a part that it lacks may be a companion
+_CERTAIN = 0.85  # mean probability from which on it is one
 
 
 def redraw_main_object(
@@ -58,12 +62,24 @@ def _redraw_span(
             session.propose(partial(propose_from_maps, ids=[1], count=4 if 2 * len(maps) < _MAX_SPAN else 6))
             session.finish()
         for before, after in zip(maps, results.maps, strict=True):
-            yield _restore_bystanders(probability_from_uint8(before), probability_from_uint8(after))
+            redrawn = probability_from_uint8(after)
+            rough = resize_map(probability_from_uint8(before), *redrawn.shape)
+            yield _restore_companions(rough, _restore_bystanders(rough, redrawn))
+
+
+def _restore_companions(before: Probability, redrawn: Probability) -> Probability:
+    """Return a redrawn map with the large and certain parts that it had: of two people, the tracker may keep one."""
+    mask = redrawn >= 0.5
+    count, regions = cv2.connectedComponents(subtract(before >= 0.5, mask).view(np.uint8))
+    areas, sums = (np.bincount(regions.ravel(), weights, count) for weights in (None, before.ravel()))
+    is_companion = (areas > _LARGE * np.count_nonzero(mask)) & (sums >= _CERTAIN * areas)
+    is_companion[0] = False
+    with_border = cv2.dilate(is_companion[regions].view(np.uint8), np.ones((9, 9), np.uint8)) > 0
+    return np.where(with_border, np.maximum(redrawn, before), redrawn)
 
 
 def _restore_bystanders(before: Probability, redrawn: Probability) -> Probability:
     """Return a redrawn map with the bystanders that it had, which users can select as objects."""
-    before = resize_map(before, *redrawn.shape)
     bystanders = (before >= 0.5) & (keep_main_object(before) < 0.5)
     return np.where(bystanders & ~touched_regions(bystanders, redrawn >= 0.5), before, redrawn)
 

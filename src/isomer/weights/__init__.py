@@ -50,6 +50,7 @@ class NetworkSpec:
             the graph then finds its weights; for OpenVINO an `_int8.xml` with its `.bin`.
         size: The network is made for inputs of about `size` x `size` pixels.
         precisions: Number formats in which it is accurate enough.
+        quantized: Those of its ONNX files that can compute in 8-bit integers.
         hub: Where the weights of its graph come from, if they are not in the package.
     """
 
@@ -59,6 +60,7 @@ class NetworkSpec:
     files: tuple[str, ...]
     size: int
     precisions: tuple[str, ...] = ("float32",)
+    quantized: tuple[str, ...] = ()
     hub: HubFile | None = None
 
     @property
@@ -109,6 +111,7 @@ NETWORKS = {
             ("appearance.onnx",),
             256,
             ("float32", "bfloat16", "int8"),
+            quantized=("appearance.onnx",),
         ),
         NetworkSpec(
             "sam2",
@@ -116,7 +119,8 @@ NETWORKS = {
             APACHE,
             _name_files("sam2_", "encoder.onnx", "memory_encoder.onnx", "memory_attention.onnx", "decoder.onnx"),
             448,
-            ("float32", "bfloat16"),
+            ("float32", "bfloat16", "int8"),
+            quantized=("sam2_encoder.onnx", "sam2_memory_attention.onnx"),
         ),
         NetworkSpec(
             "corrections",

@@ -20,10 +20,9 @@ from torch.export import Dim
 
 from isomer.networks.appearance import create_inputs
 from isomer.recipes.appearance.network import DETAIL, PATCH, AppearanceNetwork, convert_published
-from isomer.recipes.arguments import run_recipe
+from isomer.recipes.arguments import add_calibration_option, read_calibration_images, run_recipe
 from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
 from isomer.runtime.quantization import quantize
-from isomer.synthetic.cutout_images import CutoutFolder
 from isomer.weights import NETWORKS
 
 NOTICE = (
@@ -33,7 +32,6 @@ NOTICE = (
 )
 """Stored in the converted files, as section 4b of the license demands."""
 
-_CALIBRATION = 32  # images that determine the ranges of 8-bit integers
 _FLOAT = [r"(?!encoder\.blocks\.).*"]  # nodes that take little time
 
 
@@ -73,13 +71,10 @@ def main() -> None:
     parser.add_argument("encoder", type=Path, help="published weights of DINOv2")
     parser.add_argument("head", type=Path, help="trained head")
     parser.add_argument("out", type=Path, help="output file")
-    parser.add_argument("--images", type=Path, help="folder with images and masks, to compute in 8-bit integers")
+    add_calibration_option(parser)
     arguments = parser.parse_args()
-    network, images = load_network(arguments.encoder, arguments.head), []
-    if arguments.images:
-        folder = CutoutFolder(arguments.images)
-        images = [folder[index].image for index in range(0, len(folder), -(-len(folder) // _CALIBRATION))]
-    export_appearance(network, arguments.out, images)
+    images = read_calibration_images(arguments)
+    export_appearance(load_network(arguments.encoder, arguments.head), arguments.out, images)
 
 
 if __name__ == "__main__":
