@@ -1,12 +1,13 @@
 """Accuracy and time of `--edges`, on rendered scenes with known alpha and on datasets in the DAVIS layout.
 
-    python benchmarks/edges.py [--dataset DATASET ...] [--scenes 6]
+    python benchmarks/edges.py [--dataset DATASET ...] [--scenes 6] [--mattes FOLDER]
 
 The scenes come from `edge_scene.py`. *SAD* is the sum of the absolute errors of alpha in a frame, in thousands, within
 10 pixels of a partly transparent pixel. *Color* is the mean color error of the partly transparent pixels in the cutout,
 from 0 to 255 and weighted by their true alpha. *Crowd* has other creatures behind the object, but the probability maps
 of the scene without them, because the network would segment some of the crowd. J and F follow the official protocol.
-Times are for one thread.
+Times are for one thread. `--mattes` takes photographs in `images` with their true `alpha`; there the probability map is
+the blurred mask, so that only the edges are measured.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.media import RenderOptions, SegmentedFrame, open_frames
-from isomer.media.images.files import read_gray
+from isomer.media.images.files import read_gray, read_image
 from isomer.media.writing import rendering
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.options import EDGES
@@ -69,6 +70,7 @@ def main() -> None:
     """Measure and print the tables."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--dataset", type=Path, nargs="+", default=(), help="datasets in the DAVIS layout")
+    parser.add_argument("--mattes", type=Path, help="folder of photographs with true alpha")
     parser.add_argument("--scenes", type=int, default=6, help="number of rendered scenes")
     parser.add_argument("--frames", type=int, default=16, help="frames per scene")
     parser.add_argument("--every", type=int, default=1, help="compute J and F for every N-th frame")
@@ -78,6 +80,8 @@ def main() -> None:
 
     if arguments.scenes:
         score_mattes(segmenter, arguments.scenes, arguments.frames)
+    if arguments.mattes:
+        score_photographs(arguments.mattes)
     for dataset in arguments.dataset:
         score_masks(dataset, segmenter, arguments.every)
 
@@ -113,6 +117,21 @@ def score_mattes(segmenter: Segmenter, scenes: int, frames: int) -> None:
         spent = 1000 * seconds[row] / (scenes * frames)
         print(f"| {row} | {sad:.3g} | {color:.1f} | {spent:.1f} |")
     print(f"\nColor error of the frame itself: {np.mean(input_errors):.1f}")
+
+
+def score_photographs(folder: Path) -> None:
+    """Print the SAD of photographs with true alpha."""
+    sums: dict[str, list[float]] = {edges: [] for edges in EDGES}
+    for path in sorted((folder / "images").iterdir()):
+        truth = read_gray(folder / "alpha" / f"{path.stem}.png") / np.float32(255)
+        probability = cv2.GaussianBlur((truth > 0.5).astype(np.float32), (0, 0), max(truth.shape) / 250)
+        frame = SegmentedFrame(0, read_image(path), 0, path.stem, probability=probability)
+        for edges, values in sums.items():
+            ((refined, _),) = refine_edges([(frame, None)], edges)
+            values.append(np.abs(rendering.render_matte(refined, RenderOptions()) / 255 - truth).sum() / 1000)
+    print("\n| edges | SAD of photographs |\n| --- | --- |")
+    for edges, values in sums.items():
+        print(f"| {edges} | {np.mean(values):.3g} |")
 
 
 def score_masks(dataset: Path, segmenter: Segmenter, every: int) -> None:

@@ -30,6 +30,7 @@ ROWS: dict[str, dict[str, Any]] = {
     "default": {},
     "quality fast": {"quality": "fast"},
     "quality best": {"quality": "best"},
+    "appearance 0": {"appearance": 0},
     "detail 0": {"detail": 0},
     "detail 320": {"detail": 320},
     "key interval 1": {"key_interval": 1},

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, iou
 from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, PromptPoint, Proposal, load_sam2
+from isomer.runtime import Runtime
 
 BACKGROUND = -10.0
 """Logit where the object certainly is not."""
@@ -30,7 +31,7 @@ class CloseUp:
     """
 
     def __init__(self, image: NDArray[np.uint8], around: Mask) -> None:
-        self._sam, self._shape = load_sam2(), around.shape
+        self._sam, self._shape = load_sam2(Runtime(precision="float")), around.shape  # nearest to the old masks
         size = np.array(image.shape[1::-1])
         corner, sides = _place_window(around, size)
         self._corner, self._sides = corner / size, sides / size  # x and y, as fractions of the frame
