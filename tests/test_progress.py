@@ -83,6 +83,6 @@ def test_passes_before_the_last_show_their_progress(command, tmp_path, monkeypat
     clip = str(tmp_path / "clip.mp4")
     assert main(["synth", clip, "--size", "128x96", "--frames", "3"]) == 0
     monkeypatch.setattr("isomer.progress.LINE_INTERVAL", 0)
-    assert main([command, clip, "--passes", "2", "--size", "96"]) == 0
+    assert main([command, clip, "--passes", "2", "--size", "160"]) == 0
     finished = [line.partition(",")[0] for line in capsys.readouterr().err.splitlines() if "3 of 3" in line]
     assert finished == ["isomer: pass 1 of 2: 3 of 3 frames", "isomer: 3 of 3 frames"]

@@ -28,7 +28,7 @@ BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
     pytest.importorskip("torch")
     frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 8)
-    options = {"size": 320, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0}
+    options = {"size": 320, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "appearance": 0}
     expected = [r.probability for r in Segmenter(model, backend="torch", device="cpu", **options)(frames)]
     for backend in ("openvino", "onnx"):
         pytest.importorskip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])

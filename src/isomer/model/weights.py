@@ -35,11 +35,12 @@ def find_graph(model: str | Path) -> Path | None:
     return _locate(str(model), f"{model}.onnx")
 
 
-def find_int8_graph(model: object) -> Path | None:
-    """Return the OpenVINO file in 8-bit integers of a model given by its name, if this processor runs one faster."""
+def find_int8_graph(model: object, part: str = "") -> Path | None:
+    """Return the file in 8-bit integers of a network given by its name, if OpenVINO runs one faster here."""
     if not isinstance(model, str) or platform.machine() not in ("x86_64", "AMD64"):
         return None
-    return _locate(model, "_int8.xml")
+    graph = _locate(model, f"{part}.onnx")
+    return graph if graph and graph.name in NETWORKS[model].quantized else _locate(model, "_int8.xml")
 
 
 def _locate(name: str, ending: str) -> Path | None:

@@ -52,7 +52,7 @@ def load_network(
     graph = spec.locate(f"{part}.onnx")
     assert graph, f"{name} has no part {part}"
     path = add_weights(graph.read_bytes(), fetch_weights(spec.hub)[1]) if spec.hub else graph
-    int8 = graph if graph.name in spec.quantized else find_int8_graph(name)
+    int8 = find_int8_graph(name, part)
 
     def load(target: Runtime, is_reduced: bool = runtime.precision != "float") -> NetworkFunction:
         if target.backend == "onnx":
