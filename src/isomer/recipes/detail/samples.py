@@ -16,9 +16,8 @@ from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.simulated_motion import simulate_cues, smooth_noise
 
-_FRAMES = 0.5  # fraction of the samples that are frames of a video
+_FRAMES = 0.4  # fraction of the samples that are frames of a video
 _UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated
-_REAL_ERRORS = 0.4  # fraction of these in turn whose rough map gets no further errors
 _NO_MOTION = 0.1  # fraction without cues
 _CLUTTERED = 0.25  # fraction of the composed samples before another background: most photographs have plain ones
 _BYSTANDER = 0.35  # fraction with other objects beside theirs, mostly behind it
@@ -47,9 +46,7 @@ class CloseUpSampler:
         image, mask, rough, cues = sample
         if rng.random() < 0.15:
             image = np.ascontiguousarray(image[..., rng.permutation(3)])
-        image = degrade(rng, image)[0]
-        if layers or rng.random() > _REAL_ERRORS:
-            rough = _spoil(rng, rough)
+        image, rough = degrade(rng, image)[0], _spoil(rng, rough)
         if rng.random() < _NO_MOTION:
             cues = np.zeros((side, side, CUES), np.uint8)
         elif layers:
