@@ -20,9 +20,11 @@ from isomer.cli._arguments import option_flag
 from isomer.cli.main import _COMMANDS, build_parser, main
 from isomer.errors import ArgumentError
 from isomer.flow import DISFlow, create_flow
+from isomer.formats import BATCH_MANIFEST
 from isomer.media import OUTPUT_FORMATS
 from isomer.option_group import get_options
 from isomer.options import FLOWS, QUALITY_PRESETS, MaskAdjustments, QualityPreset, SegmenterOptions, VideoOptions
+from isomer.output_settings import resume_options
 from isomer.serve.options import Limits
 
 VIDEO_OPTIONS = set(get_options(VideoOptions)) - set(get_options(SegmenterOptions))
@@ -352,3 +354,13 @@ def test_the_appearance_network_leaves_networks_of_users_alone_unless_it_is_aske
     with pytest.raises(ArgumentError, match="3 passes need this network"):
         SegmenterOptions(quality="best", appearance=0)
     assert VideoOptions(appearance=128, detail=64).for_commercial_use().preset_values.appearance == 0
+
+
+def test_a_run_of_an_earlier_version_resumes_with_its_networks_and_size() -> None:
+    def resume(quality, **settings):
+        return resume_options(VideoOptions(quality=quality), settings, Path("manifest.json"), BATCH_MANIFEST)
+
+    assert resume("default", model=QualityPreset.model, detail=256).preset_values.appearance == 0
+    assert resume("default", model=QualityPreset.model, detail=256, appearance=256).preset_values.appearance == 256
+    best = resume("best", model=QualityPreset.model, size=512, passes=3).preset_values
+    assert (best.size, best.appearance) == (512, 256)

@@ -24,6 +24,7 @@ _EARLIER_DEFAULTS: dict[str, object] = {
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
 _EARLIER_BEST: list[dict[str, object]] = [
+    {"size": 512},
     {"key_interval": 3},
     {"key_interval": 2},
     {"views": 2, "passes": 2, "precision": "float"},

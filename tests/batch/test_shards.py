@@ -59,6 +59,7 @@ def segment_in_shards(
         pytest.param([0.0] * 3 + [0.7] * 90 + [6.0] * 4 + [0.7] * 10, 1, 2, {}, id="guessed wrong"),
         pytest.param([3.0] * 30, 1, 0, {"smoothing": 0.0, "formats": tuple(OUTPUT_FORMATS)}, id="guessed right"),
         pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"views": 2}, id="looks back as well"),
+        pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"appearance": 64}, id="second opinion"),
         pytest.param([0.0] * 6 + [0.35] * 150, 2, 1, {}, id="strided"),
         pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"key_interval": 3, "max_step": 8}, id="longer steps"),
         pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"objects": True, "formats": OBJECT_FORMATS}, id="objects"),

@@ -23,13 +23,13 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "quality flow max-step key-interval passes precision edges batch ahead fill-holes min-area grow shrink "
         "feather objects keep drop background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail help-all",
-        "names commercial",
+        "names commercial appearance",
     ),
     "benchmark": (
         "video model size backend device key-interval batch against frames repeats rounds json plot",
         "quality flow max-step views smoothing passes precision edges ahead quiet verbose",
         "overwrite crop detail help-all",
-        "format",
+        "format appearance",
     ),
     "completion": ("", "quiet verbose", "help-all"),
     "convert": (
@@ -49,7 +49,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "frames pixels job-seconds retention-seconds storage-mib connections",
         "quality flow max-step passes precision edges batch ahead threshold objects audio no-audio quiet verbose",
         "detail help-all",
-        "data names commercial requests-per-minute",
+        "data names commercial requests-per-minute appearance",
     ),
     "doctor": ("", "json quiet verbose", "help-all"),
     "evaluate": (
@@ -63,6 +63,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "quality flow views precision edges threshold fill-holes min-area grow shrink feather output objects "
         "background fit premultiplied max-pixels quiet verbose",
         "overwrite format start end fps crop detail help-all",
+        "appearance",
     ),
     "models": ("", "quiet verbose", "help-all"),
     "objects": (
@@ -70,12 +71,13 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "sheet quality model size backend device flow max-step key-interval views smoothing passes precision batch "
         "ahead threshold stride max-pixels json quiet verbose",
         "start end fps crop detail overwrite help-all",
-        "names commercial",
+        "names commercial appearance",
     ),
     "predict": (
         "model size backend device key-interval views smoothing",
         "sequences quality flow max-step passes precision edges batch ahead max-pixels json quiet verbose",
         "crop detail help-all",
+        "appearance",
     ),
     "prepare": ("layout stills split background unknown flow jobs", "steps max-pixels quiet verbose", "help-all"),
     "prune": ("model output tolerance batches part half", "quiet verbose", "overwrite help-all"),
@@ -84,7 +86,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "quality flow max-step passes precision edges batch ahead fill-holes min-area grow shrink feather keep drop "
         "background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail at overwrite help-all",
-        "names commercial",
+        "names commercial appearance",
     ),
     "serve": (
         "host port data token-file name model size backend device key-interval views smoothing queue upload-mib "
@@ -92,7 +94,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "root-path forwarded-allow-ips quality flow max-step passes precision edges batch ahead threshold objects "
         "audio no-audio quiet verbose",
         "detail help-all",
-        "names commercial requests-per-minute",
+        "names commercial requests-per-minute appearance",
     ),
     "synth": ("cutouts backgrounds size frames count masks seed", "quiet verbose", "overwrite help-all"),
     "train": ("resume dry-run", "quiet verbose", "help-all"),

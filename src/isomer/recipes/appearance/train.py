@@ -74,7 +74,7 @@ class BatchSampler:
     def draw(self) -> tuple[Tensor, Tensor, Tensor, Tensor]:
         """Return features, details, target and known pixels of a batch."""
         random = self._random
-        shape = self._samples[random.integers(len(self._samples))].features.shape
+        shape = self._samples[int(random.integers(len(self._samples)))].features.shape
         group = self._by_shape[shape]
         rows, columns = (int(random.integers(math.ceil(_CROP * side), side + 1)) for side in shape[:2])
         items = [self._crop(group[index], rows, columns) for index in random.integers(len(group), size=_BATCH)]
@@ -84,9 +84,10 @@ class BatchSampler:
     def _crop(self, sample: Sample, rows: int, columns: int) -> list[NDArray[Any]]:
         direction = -1 if self._random.random() < 0.5 else 1
         top, left = self._random.integers(np.subtract(sample.features.shape[:2], (rows, columns)) + 1)
+        grids: list[NDArray[Any]] = [sample.features, sample.details, sample.target, sample.known]
         return [
             grid[:, ::direction][top * cells : (top + rows) * cells, left * cells : (left + columns) * cells]
-            for grid, cells in zip(sample, (1, DETAIL, 2, 2), strict=True)
+            for grid, cells in zip(grids, (1, DETAIL, 2, 2), strict=True)
         ]
 
 
