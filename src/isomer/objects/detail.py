@@ -28,6 +28,8 @@ _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 _SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
 _ROUGH_WEIGHT = 0.15  # of the logits of the rough map, which is based on motion and on the neighboring frames
 _LARGE_WEIGHT = 2.0  # is added to it in a close-up of the whole frame, which shows no more than the other networks saw
+_INSIDE, _INSIDE_WEIGHT = 2, 1.5  # logits above the first count more, or straps and badges would become holes
+_NEAR = 0.35  # share of the frame from which on they do so fully; in small objects the rough map lacks true gaps
 _BIAS = -0.5  # added to all logits: videos have more clutter around their objects than the photographs of the training
 _FAINT = -1.0  # logit above which refining the edges may turn a pixel into the object
 
@@ -88,7 +90,9 @@ def _crop_cues(
 
 def _combine(logits: NDArray[np.float32], rough: Probability, share: float) -> NDArray[np.float32]:
     """Return the logits of a share of the frame with the evidence of the rough map, in the regions that it touches."""
-    combined = logits + (_ROUGH_WEIGHT + _LARGE_WEIGHT * share**2) * to_logits(rough) + _BIAS
+    evidence = to_logits(rough)
+    combined = logits + (_ROUGH_WEIGHT + _LARGE_WEIGHT * share**2) * evidence + _BIAS
+    combined += _INSIDE_WEIGHT * min(share / _NEAR, 1) ** 2 * np.maximum(evidence - _INSIDE, 0)
     is_speck = (combined > _FAINT) & ~touched_regions(combined > _FAINT, rough >= 0.5)
     return np.where(is_speck, _FAINT - 1, combined).astype(np.float32)
 
