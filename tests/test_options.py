@@ -245,7 +245,7 @@ def test_values_of_wrong_types_are_refused(name: str, value: object) -> None:
 @pytest.mark.parametrize("quality", QUALITY_PRESETS)
 def test_presets_set_only_options_without_a_value(quality: str) -> None:
     assert vars(SegmenterOptions(quality=quality).preset_values) == vars(QUALITY_PRESETS[quality])
-    custom_values = QualityPreset(model="mine.onnx", size=96, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
+    custom_values = QualityPreset(model="mine.onnx", size=192, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
     alone = {"detail": 0} if quality == "best" else {"detail": 0, "appearance": 0}
     for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
@@ -346,8 +346,8 @@ def test_argument_errors_can_be_pickled() -> None:
     assert (str(error), error.argument, error.value) == ("size=32: too small", "size", 32)
 
 
-def test_the_appearance_network_leaves_networks_of_users_alone_unless_it_is_asked_for() -> None:
-    for own in {"model": "mine.onnx"}, {"backend": ColorBackend()}:
+def test_the_appearance_network_leaves_networks_of_users_and_tiny_inputs_alone_unless_it_is_asked_for() -> None:
+    for own in {"model": "mine.onnx"}, {"backend": ColorBackend()}, {"size": 96}:
         assert SegmenterOptions(**own).preset_values.appearance == 0
         assert SegmenterOptions(**own, appearance=128).preset_values.appearance == 128
         assert SegmenterOptions(**own, passes=2).preset_values.appearance == 256

@@ -89,6 +89,9 @@ QUALITY_PRESETS = {
 }
 """Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
 
+MIN_APPEARANCE = 160
+"""Size below which the appearance network has too few patches to help."""
+
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
 _OPTIONS_WITH_WEIGHTS = {
     "model": (None, "a main network"),
@@ -228,7 +231,7 @@ class SegmenterOptions(OptionGroup):
         minimum=0,
         maximum=1024,
         unit=" pixels",
-        default_text=f"{_preset_text('appearance')}; other models in one pass: 0",
+        default_text=f"{_preset_text('appearance')}; other models or sizes below {MIN_APPEARANCE}, in one pass: 0",
     )
 
     def __post_init__(self) -> None:
@@ -244,7 +247,8 @@ class SegmenterOptions(OptionGroup):
         is_other_model = values.model != QualityPreset.model  # an evaluation shall measure it alone
         if self.detail is None and is_other_model:
             values = replace(values, detail=0)
-        if self.appearance is None and values.passes == 1 and (is_other_model or not isinstance(self.backend, str)):
+        is_unwanted = is_other_model or not isinstance(self.backend, str) or values.size < MIN_APPEARANCE
+        if self.appearance is None and values.passes == 1 and is_unwanted:
             values = replace(values, appearance=0)
         return values
 

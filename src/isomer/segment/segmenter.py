@@ -26,7 +26,7 @@ from isomer.media.reading.sampling import chain_frames
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
-from isomer.options import SegmenterOptions, VideoOptions, parse_crop
+from isomer.options import MIN_APPEARANCE, SegmenterOptions, VideoOptions, parse_crop
 from isomer.prefetch import Stages
 from isomer.runtime import Backend, Runtime, create_backend
 from isomer.runtime.machine import usable_cores
@@ -104,7 +104,8 @@ class Segmenter:
         self._runner = BatchRunner(self._backend, batch, preset.views)
         self._compute_appearance = None
         if preset.appearance:
-            self._compute_appearance = load_appearance_network(self.runtime, min(preset.appearance, preset.size))
+            side = min(preset.appearance, max(preset.size, MIN_APPEARANCE))  # it reads the input of the main network
+            self._compute_appearance = load_appearance_network(self.runtime, side)
         self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset
         self._edges = edges
