@@ -104,7 +104,7 @@ class Segmenter:
         self._runner = BatchRunner(self._backend, batch, preset.views)
         self._compute_appearance = None
         if preset.appearance:
-            side = min(preset.appearance, max(preset.size, MIN_APPEARANCE))  # it reads the input of the main network
+            side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
             self._compute_appearance = load_appearance_network(self.runtime, side)
         self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset

@@ -10,7 +10,7 @@ import numpy as np
 from isomer.objects.tracked_object import MapSequence
 
 _SIZE = (128, 128)  # at which maps are compared
-_CHANGE_WEIGHT = 0.5  # low, because motion changes a correct map too
+_CHANGE_WEIGHT = 0.25  # low, because motion changes a correct map too
 _MAX_MARKS = 10
 _MIN_DOUBT = 0.05  # of a marked frame
 _SPACING = 24  # marks are at least the length of the video divided by this apart
