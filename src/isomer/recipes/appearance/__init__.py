@@ -1,1 +1,1 @@
-"""The network of the second pass: a trained head on DINOv2."""
+"""The appearance network: a trained head on DINOv2."""

@@ -1,4 +1,4 @@
-"""The network of the second pass over a video: features of each patch of a frame, and a map of the main object.
+"""The appearance network: features of each patch of a frame, and a map of the main object.
 
 The features are those of DINOv2 with small Vision Transformers (Oquab et al., TMLR 2024).
 """
