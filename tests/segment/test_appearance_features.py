@@ -1,33 +1,13 @@
 from __future__ import annotations
 
-from pathlib import Path
-
 import numpy as np
 import pytest
 
 from isomer.errors import MissingPackageError
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval
-from isomer.media import open_frames
-from isomer.runtime import Runtime
 from isomer.segment.appearance_features import Appearance, add_logits, add_second_opinion, load_appearance_network
 from isomer.segment.key_frames import KeyFrame
 from isomer.segment.network_input import NetworkInput
-
-
-@pytest.mark.parametrize("runtime", [Runtime("openvino", precision="int8"), Runtime("onnx")], ids=str)
-def test_integers_agree_with_floating_point(runtime: Runtime) -> None:
-    pytest.importorskip("openvino")
-    pytest.importorskip("onnxruntime")
-    image = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4"))).image
-    at_rest = np.full_like(image, 255)
-    expected, actual = (
-        load_appearance_network(other)(image, at_rest) for other in (Runtime("openvino", precision="float"), runtime)
-    )
-    assert actual.features.shape == (14, 24, 384)
-    assert actual.logits.shape == (28, 48)
-    assert 0.01 < np.mean(expected.logits > 0) < 0.5
-    for first, second in zip(expected, actual, strict=True):
-        assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
 
 
 def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -186,12 +186,16 @@ def store_as_int8(model: onnx.ModelProto) -> None:
 
     graph = model.graph
     remove_debug_info(graph)
+    # In a graph that computes in integers, OpenVINO before 2026.1 takes a matrix's scales for those of its columns.
+    is_quantized = any(node.op_type == "QuantizeLinear" for node in graph.node)
+    matrices = {node.input[1] for node in graph.node if is_quantized and node.op_type == "MatMul"}
     scales, nodes = [], []
     for tensor in graph.initializer:
         values = numpy_helper.to_array(tensor)
         if values.dtype != np.float32 or values.ndim < 2 or values.size < _MIN_INT8:
             continue
-        axis = int(np.argmin([np.abs(values).max(_other_axes(values, axis)).mean() for axis in range(2)]))
+        ranges = [np.abs(values).max(_other_axes(values, axis)).mean() for axis in range(2)]
+        axis = 1 if tensor.name in matrices else int(np.argmin(ranges))
         scale = np.abs(values).max(_other_axes(values, axis), keepdims=True) / 127 + 1e-12
         name = tensor.name
         tensor.CopyFrom(numpy_helper.from_array(np.rint(values / scale).astype(np.int8), f"{name}.int8"))

@@ -1,0 +1,49 @@
+"""Networks in 8-bit integers. Versions of a runtime read one file differently, so `.ci/run lowest` runs these too."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from isomer.media import open_frames
+from isomer.networks.sam2 import PointKind, Sam2
+from isomer.objects.detail import DetailRefiner
+from isomer.runtime import Runtime
+from isomer.segment.appearance_features import load_appearance_network
+
+IMAGE = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4"))).image
+
+
+def run_appearance(runtime: Runtime) -> list[np.ndarray]:
+    appearance = load_appearance_network(runtime)(IMAGE, np.full_like(IMAGE, 255))
+    assert appearance.features.shape == (14, 24, 384)
+    assert appearance.logits.shape == (28, 48)
+    assert 0.01 < np.mean(appearance.logits > 0) < 0.5
+    return list(appearance)
+
+
+def run_sam2(runtime: Runtime) -> list[np.ndarray]:
+    sam = Sam2(runtime)
+    features = sam.encode(IMAGE)
+    memory = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    return [*features, sam.attend(features, [memory]).coarse]
+
+
+def run_detail(runtime: Runtime) -> list[np.ndarray]:
+    rough = np.zeros((36, 64), np.float32)
+    rough[12:28, 8:30] = 0.9
+    return [DetailRefiner(128, runtime)(IMAGE, rough)]
+
+
+@pytest.mark.parametrize(
+    ("run", "backend"),
+    [(run_appearance, "openvino"), (run_appearance, "onnx"), (run_sam2, "openvino"), (run_detail, "openvino")],
+)
+def test_integers_agree_with_floating_point(run, backend: str) -> None:
+    pytest.importorskip("openvino")
+    pytest.importorskip({"onnx": "onnxruntime"}.get(backend, backend))
+    expected, actual = run(Runtime("openvino", precision="float")), run(Runtime(backend, precision="int8"))
+    for first, second in zip(expected, actual, strict=True):
+        assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
