@@ -159,6 +159,11 @@ def test_aliases_are_expanded(config_file: Path) -> None:
     assert load_config(config_file).data.cutouts[0] == load_config(config_file).data.cutouts[1]
 
 
+def test_clutter_without_backgrounds_to_take_it_from_is_refused(config_file: Path) -> None:
+    with pytest.raises(InputError, match="real must be below 1"):
+        load_config(config_file, ["data.real=1", "data.clutter=0.3"])
+
+
 def test_errors_name_missing_keys_and_files(
     config_file: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -7,6 +7,7 @@ the package. Ctrl-C saves a checkpoint, from which --resume continues exactly. S
 from __future__ import annotations
 
 import argparse
+import os
 import shlex
 
 from isomer.cli._arguments import TRAINING, add_config_arguments, print_next_step
@@ -34,7 +35,10 @@ def run(arguments: argparse.Namespace) -> int:
             print(line)
         return 0
     keep_freed_memory()
-    if not train(config, resume=arguments.resume):
+    is_complete = train(config, resume=arguments.resume)
+    if os.environ.get("LOCAL_RANK", "0") != "0":  # each process of a training runs this command; the first one reports
+        return 0 if is_complete else 130
+    if not is_complete:
         print(f"stopped; isomer train --resume continues from {config.output / 'last.pt'}")
         return 130
     best = config.output / "best.safetensors"

@@ -114,6 +114,8 @@ class DataConfig(_Section):
     def _check_sources(self) -> DataConfig:
         if self.real < 1 and not (self.cutouts and self.backgrounds):
             raise ValueError("cutouts and backgrounds are needed unless real is 1")
+        if self.real == 1 and self.clutter:
+            raise ValueError("clutter takes the backgrounds of synthetic samples, so real must be below 1")
         if self.real > 0 and not self.videos:
             raise ValueError("videos are needed unless real is 0")
         return self
