@@ -119,19 +119,15 @@ def test_objects_are_tracked_in_the_stored_maps(
         np.testing.assert_array_equal(palette(untracked_files[name]), gray(png) / 255 >= 0.3)  # small regions included
 
 
+@pytest.mark.parametrize(("selection", "covered"), [({}, 1), ({"keep": "all"}, 1), ({"drop": "largest"}, 0)])
 def test_objects_are_chosen_in_the_stored_maps(
-    client: TestClient, job: dict[str, object], expected: dict[str, bytes]
+    client: TestClient, job: dict[str, object], selection: dict[str, str], covered: int
 ) -> None:
-    url = f"/v1/jobs/{job['id']}/results/masks"
-    all_files, kept_files, remaining_files = (
-        unzip(client.get(url, params=selection).content) for selection in ({}, {"keep": ["all"]}, {"drop": ["largest"]})
-    )
-    for name, png in all_files.items():
-        assert not (gray(kept_files[name]) > gray(png)).any()
-        assert gray(remaining_files[name]).sum() <= gray(kept_files[name]).sum()
-    assert sum(gray(mask).sum() for mask in remaining_files.values()) < sum(
-        gray(mask).sum() for mask in kept_files.values()
-    )
+    files = unzip(client.get(f"/v1/jobs/{job['id']}/results/masks", params=selection).content)
+    assert len(files) == 10
+    for index, name in enumerate(sorted(files)):
+        square = gray(files[name])[20:44, 8 + 4 * index : 32 + 4 * index] > 0
+        assert square.mean() == pytest.approx(covered, abs=0.1), name
 
 
 @pytest.mark.parametrize(
