@@ -4,7 +4,9 @@ import gc
 import math
 import os
 import signal
+from collections.abc import Iterator
 from contextlib import suppress
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -15,10 +17,13 @@ from drawn_objects import ColorBackend
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
+from isomer.networks.sam2 import Features, Sam2
 from isomer.process_settings import let_idle_threads_sleep
 from isomer.segment.appearance_features import Appearance
 from isomer.synthetic.car_scene import draw_scene
+from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
+from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 if TYPE_CHECKING:
     from xdist.remote import Producer
@@ -35,11 +40,14 @@ settings.load_profile("seeded")
 # Hypothesis also draws the constants of all imported modules, so that examples would depend on the order of the tests.
 providers._get_local_constants = lambda: providers._local_constants
 
+# One thread of PyTorch per process: tests run in parallel, and waiting threads would take their cores. The conftest of
+# a folder that is named on the command line can import PyTorch before `pytest_configure`.
+os.environ.setdefault("OMP_NUM_THREADS", "1")
+os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
+
 
 def pytest_configure() -> None:
-    """Use one thread of PyTorch per process: tests run in parallel, and waiting threads would take their cores."""
-    os.environ.setdefault("OMP_NUM_THREADS", "1")
-    os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
+    """Set up threads, telemetry and signals for this process and those that it starts."""
     let_idle_threads_sleep()  # for the processes that start from here, among them the workers of xdist
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
@@ -77,13 +85,39 @@ def shared() -> Path:
     return folder
 
 
-@pytest.fixture(autouse=True)
-def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
+@pytest.fixture(scope="session", autouse=True)
+def shared_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """Use one cache folder for all tests and workers instead of that of the user: a network is compiled once."""
     base = tmp_path_factory.getbasetemp()
     folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / "cache"
-    monkeypatch.setenv("XDG_CACHE_HOME", str(folder))
-    return folder / "isomer"
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_CACHE_HOME", str(folder))
+        yield folder / "isomer"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def load_once() -> Iterator[dict[str, object]]:
+    """Load each network of the package once per process; yield the functions that this replaces, by name."""
+    try:
+        from isomer.runtime import network, openvino
+    except ImportError:
+        yield {}
+        return
+    load, load_bundled = openvino._load, cache(openvino._load)
+
+    def load_main_network(model: object) -> object:
+        is_bundled = isinstance(model, (str, Path)) and (model in NETWORKS or Path(model).parent == BUNDLED_WEIGHTS)
+        return (load_bundled if is_bundled else load)(model)  # tests change other files
+
+    replacements = {
+        "isomer.runtime.openvino._load": (load, load_main_network),
+        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
+        "isomer.runtime.network._load_in_openvino": (network._load_in_openvino, cache(network._load_in_openvino)),
+    }
+    with pytest.MonkeyPatch.context() as patch:
+        for name, (_, replacement) in replacements.items():
+            patch.setattr(name, replacement)
+        yield {name: original for name, (original, _) in replacements.items()}
 
 
 @pytest.fixture(autouse=True)
@@ -137,6 +171,14 @@ def images(scene: Scene) -> list[np.ndarray]:
     return [scene.render(index)[0] for index in range(12)]
 
 
+@pytest.fixture(scope="session")
+def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a video of three frames of 256 x 144 pixels in which the default network finds the object."""
+    path = tmp_path_factory.mktemp("car") / "clip.mp4"
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), path)
+    return path
+
+
 @pytest.fixture
 def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let commands and batches, which take no backend object, segment what is not gray."""
@@ -151,6 +193,20 @@ def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
     sam = ColorSam()
     monkeypatch.setattr("isomer.tracking.session.load_sam2", lambda _: sam)
     return sam
+
+
+@pytest.fixture(scope="module")
+def shared_features() -> Iterator[None]:
+    """Let SAM 2 encode each image once, for tests that repeat a few close-ups: the features take most of its time."""
+    compute, features = Sam2.encode, {}
+
+    def encode(sam: Sam2, image: np.ndarray) -> Features:
+        key = sam, image.shape, image.tobytes()
+        return features.get(key) or features.setdefault(key, compute(sam, image))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Sam2, "encode", encode)
+        yield
 
 
 @pytest.fixture

@@ -6,6 +6,7 @@ import json
 import os
 import subprocess
 import sys
+from functools import cache
 from importlib import metadata
 from importlib.machinery import ModuleSpec
 from pathlib import Path
@@ -51,6 +52,16 @@ def no_self_test(monkeypatch: Patch) -> None:
     monkeypatch.setattr(self_test, "check_backend", lambda name: CheckResult(name, CheckState.ok, "not tested"))
 
 
+check_backend_once = cache(self_test.check_backend)
+
+
+@pytest.fixture
+def one_self_test(monkeypatch: Patch) -> None:
+    """Run the self-test of each backend once for all tests that only read its report."""
+    monkeypatch.setattr(self_test, "check_backend", check_backend_once)
+
+
+@pytest.mark.usefixtures("one_self_test")
 def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     monkeypatch.setattr(
         "isomer.runtime.machine.processor", lambda: "a processor with a name of sixty characters, as some have it"
@@ -67,7 +78,8 @@ def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     assert f"opencv    {cv2.__version__}" in text
 
 
-def test_json_report_has_details(capsys: Capture, cache: Path) -> None:
+@pytest.mark.usefixtures("one_self_test")
+def test_json_report_has_details(capsys: Capture, shared_cache: Path) -> None:
     output = report(capsys)
     assert output["isomer"] == isomer.__version__
     findings = output["findings"]
@@ -77,7 +89,7 @@ def test_json_report_has_details(capsys: Capture, cache: Path) -> None:
         if findings[name]["state"] == "ok":
             assert findings[name]["details"]["similarity"] >= 0.99
             assert findings[name]["details"]["difference"] <= 0.004  # of 8-bit integers
-    assert findings["cache"]["details"]["folder"] == str(cache)
+    assert findings["cache"]["details"]["folder"] == str(shared_cache)
     assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()
 
 

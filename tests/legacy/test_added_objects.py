@@ -16,6 +16,8 @@ from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.serve.jobs import Job
 
+pytestmark = pytest.mark.usefixtures("shared_features")
+
 
 def draw(index):
     """Return the labels of a frame: object 2 passes object 1, and has left the frame from index 32 on."""

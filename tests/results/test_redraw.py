@@ -21,6 +21,8 @@ BOXES = [
 ]
 TRUTH = [labels for _, labels in render_boxes(BOXES, 3)]
 
+pytestmark = pytest.mark.usefixtures("shared_features")
+
 
 def create_project(folder, boxes):
     for frame, _ in render_boxes(boxes, len(TRUTH)):

@@ -16,6 +16,13 @@ def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPa
     return folder / "isomer"
 
 
+@pytest.fixture(autouse=True)
+def load_each_time(load_once: dict[str, object], monkeypatch: pytest.MonkeyPatch) -> None:
+    """Load networks as the product does, because these tests are about that."""
+    for name, original in load_once.items():
+        monkeypatch.setattr(name, original)
+
+
 @pytest.fixture(scope="session", autouse=True)
 def convert_once() -> Iterator[None]:
     """Convert each network once to ONNX, which takes half a minute, and once to OpenVINO."""

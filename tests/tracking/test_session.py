@@ -10,7 +10,6 @@ from isomer import Session
 from isomer.errors import InputError
 from isomer.masks import iou
 from isomer.media.annotations.rle import encode_rle
-from isomer.networks.sam2 import Sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
@@ -23,19 +22,7 @@ FRAMES, TRUTH = zip(*render_boxes(BOXES, COUNT), strict=True)
 IMAGES = [frame.image for frame in FRAMES]
 ON_RED, ON_BLUE = (70, 120), (240, 115)
 
-
-FEATURES = {}
-
-
-@pytest.fixture(autouse=True)
-def shared_features(monkeypatch):
-    """The tests show SAM 2 the same few close-ups, whose features take most of its time."""
-
-    def encode(sam, image, compute=Sam2.encode):
-        key = image.shape, image.tobytes()
-        return FEATURES.get(key) or FEATURES.setdefault(key, compute(sam, image))
-
-    monkeypatch.setattr(Sam2, "encode", encode)
+pytestmark = pytest.mark.usefixtures("shared_features")
 
 
 def open_session(labels, cuts=()):
