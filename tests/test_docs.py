@@ -137,10 +137,15 @@ def test_python_examples_import_existing_names(page) -> None:
                 assert hasattr(import_module("isomer"), node.attr), ast.unparse(node)
 
 
+@pytest.fixture(scope="module")
+def parser() -> argparse.ArgumentParser:
+    return build_parser()
+
+
 @pytest.mark.parametrize("page", PAGES)
-def test_options_in_sentences_exist(page) -> None:
+def test_options_in_sentences_exist(page, parser) -> None:
     """Each `--option` outside the code blocks is one of a command, or of a script in benchmarks."""
-    (commands,) = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
+    (commands,) = (action for action in parser._actions if isinstance(action, argparse._SubParsersAction))
     known = {flag for command in commands.choices.values() for flag in command._option_string_actions}
     for script in (ROOT / "benchmarks").glob("*.py"):
         known |= set(re.findall(r'"(--[\w-]+)"', script.read_text(encoding="utf-8")))
@@ -150,7 +155,7 @@ def test_options_in_sentences_exist(page) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES)
-def test_shell_examples_are_valid_commands(page, capsys) -> None:
+def test_shell_examples_are_valid_commands(page, parser, capsys) -> None:
     """The parser accepts each `isomer ...` in a shell block."""
     for block in code_blocks(page, "sh", "bash", "console"):
         for line in block.replace("\\\n", " ").splitlines():
@@ -159,6 +164,6 @@ def test_shell_examples_are_valid_commands(page, capsys) -> None:
                 if words[:1] != ["isomer"]:
                     continue
                 try:
-                    build_parser().parse_args(add_command(words[1:]))
+                    parser.parse_args(add_command(words[1:]))
                 except SystemExit:
                     pytest.fail(f"{command.strip()}: {capsys.readouterr().err.splitlines()[-1]}")

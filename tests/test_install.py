@@ -6,9 +6,11 @@ import ast
 import json
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -21,8 +23,6 @@ import yaml
 import isomer
 from isomer.cli.main import add_command, build_parser, main
 from isomer.errors import how_to_install
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.weights import BUNDLED_WEIGHTS
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -42,25 +42,30 @@ _WORD = r"(?:\"[^\"\n]+\"|[\w./<>=\[\]-]+)"
 _COMMAND = re.compile(rf"pip install ({_WORD}(?: {_WORD})*)")
 
 
+@cache
+def parse_sources() -> list[ast.Constant | ast.Call]:
+    """Return the constants and calls of the program."""
+    trees = (ast.parse(source.read_text(encoding="utf-8")) for source in SOURCES)
+    return [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Constant | ast.Call)]
+
+
 def read_texts() -> Iterator[str]:
     """Yield the texts of all pages, notebook cells and strings of the program."""
     yield from (page.read_text(encoding="utf-8") for page in PAGES)
     for notebook in ROOT.glob("examples/*.ipynb"):
         yield from ("".join(cell["source"]) for cell in json.loads(notebook.read_text(encoding="utf-8"))["cells"])
-    for source in SOURCES:
-        for node in ast.walk(ast.parse(source.read_text(encoding="utf-8"))):
-            if isinstance(node, ast.Constant) and isinstance(node.value, str):
-                yield node.value
+    for node in parse_sources():
+        if isinstance(node, ast.Constant) and isinstance(node.value, str):
+            yield node.value
 
 
 def find_extras() -> Iterator[str]:
     """Yield the extras in messages about missing packages."""
-    for source in SOURCES:
-        for node in ast.walk(ast.parse(source.read_text(encoding="utf-8"))):
-            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
-                position = {"how_to_install": 0, "require": 1}.get(node.func.id)
-                if position is not None and node.args[position:] and isinstance(node.args[position], ast.Constant):
-                    yield node.args[position].value
+    for node in parse_sources():
+        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
+            position = {"how_to_install": 0, "require": 1}.get(node.func.id)
+            if position is not None and node.args[position:] and isinstance(node.args[position], ast.Constant):
+                yield node.args[position].value
 
 
 def find_pip_commands() -> list[str]:
@@ -131,8 +136,11 @@ def find_readme_commands() -> list[str]:
 
 
 @pytest.mark.parametrize("command", find_readme_commands())
-def test_commands_in_the_readme_table_work(command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """They need the installation in its first line; `.ci/run main` runs that too."""
+@pytest.mark.usefixtures("color_sam")
+def test_commands_in_the_readme_table_work(
+    command: str, car_clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """They need the installation in its first line; `.ci/run main` runs that too, and them with SAM 2."""
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     (line,) = re.findall(r"<!-- run -->\n```bash\n(.+)\n```", readme)
     assert '. .venv/bin/activate && pip install ".[demo]" && isomer ' in line
@@ -140,7 +148,7 @@ def test_commands_in_the_readme_table_work(command: str, tmp_path: Path, monkeyp
     if {"demo", "--commercial", "car"} & {*words}:  # one runs until it is ended, the others download the detector
         build_parser().parse_args(add_command(words))
         return
-    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), tmp_path / "clip.mp4")
+    shutil.copy(car_clip, tmp_path / "clip.mp4")
     cv2.imwrite(str(tmp_path / "beach.jpg"), np.full((60, 80, 3), 200, np.uint8))
     monkeypatch.chdir(tmp_path)
     assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "192"])]) == 0

@@ -21,10 +21,21 @@ from isomer.errors import ArgumentError
 from isomer.flow import ANCHOR_INTERVAL, select_key_frames
 from isomer.media import OUTPUT_FORMATS, Frame
 from isomer.pipeline import segment_video
+from isomer.runtime import Backend
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 
 OBJECT_FORMATS = ("overlay", "palette", "coco", "youtube-vis", "cvat", "prompts")  # keep object IDs
+
+
+class MixingBackend(Backend):
+    """A stand-in for the network whose maps change with every pixel of the frame and of the flow image."""
+
+    stride, workers = 32, 1
+
+    def start(self, frames: np.ndarray, flows: np.ndarray) -> Callable[[], np.ndarray]:
+        maps = (frames[..., 0] / 255 + flows.sum(axis=-1) % 32 / 128) / 1.25
+        return lambda: maps.astype(np.float32)
 
 
 def read_files(folder: Path) -> dict[str, bytes]:
@@ -70,12 +81,13 @@ def test_merged_shards_equal_the_unsharded_video(
     stride: int,
     repairs: int,
     extra_options: dict[str, Any],
-    weights: Path,
     write_clip: WriteClip,
     tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: MixingBackend())
     clip = write_clip(tmp_path / "clip.mp4", motion)
-    options = {"model": str(weights), "size": 64, "backend": "torch", "threshold": 0.4, "stride": stride}
+    options = {"size": 64, "detail": 0, "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
     (tmp_path / "whole").mkdir()
     unsharded_result = segment_video(clip, tmp_path / "whole", **options)

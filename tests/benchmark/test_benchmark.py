@@ -58,7 +58,16 @@ def test_flops_match_a_count_by_hooks() -> None:
     assert expected < count_flops(network, (96, 64)) < 1.3 * expected
 
 
-def test_command_compares_two_configurations(weights: Path, clip: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_command_compares_two_configurations(
+    weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    measurements = []
+
+    def measure_once(*arguments: object) -> list[object]:  # for both forms of the report
+        measurements[:] = measurements or benchmark(*arguments)
+        return measurements
+
+    monkeypatch.setattr("isomer.benchmark.benchmark", measure_once)
     arguments = ["benchmark", "--video", clip, "--model", weights, "--size", 64]
     arguments += ["--backend", "torch", "--device", "cpu", "--repeats", 2]
     arguments += ["--against", "batch=2", "size=96", "key-interval=1"]

@@ -19,8 +19,6 @@ import pytest
 
 from isomer.cli.main import build_parser, main
 from isomer.media import DamagedVideoWarning
-from isomer.model.checkpoint import save_model
-from isomer.model.network import Isomer
 from isomer.model.zoo import model_card
 
 # An untrained network may find nothing.
@@ -64,12 +62,12 @@ def write_clip(path: Path, frames: int = 4, size: tuple[int, int] = (96, 64), as
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def folder(weights: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with a clip, a random network, and bad inputs of every kind."""
     folder = tmp_path_factory.mktemp("cli")
     write_clip(folder / "clip.mp4")
     write_clip(folder / "one.mp4", frames=1)
-    save_model(Isomer().eval(), folder / "random.safetensors")
+    shutil.copy(weights, folder / "random.safetensors")
     (folder / "text.mp4").write_text("this is no video\n")
     (folder / "broken.safetensors").write_bytes((folder / "random.safetensors").read_bytes()[:5000])
     mixed = folder / "mixed"
@@ -203,7 +201,7 @@ def test_file_names_that_the_terminal_cannot_encode_are_escaped(folder: Path) ->
 
 
 def test_segment_writes_an_overlay_next_to_the_video_and_prints_its_name(run: Run, folder: Path) -> None:
-    result = run("segment", "clip.mp4", "--model", "random.safetensors", cwd=folder)
+    result = run("segment", "clip.mp4", "--model", "random.safetensors", "--size", 64, cwd=folder)
     assert result.code == 0, result.err
     assert "4 frames" in result.out
     assert "clip_overlay.mp4" in result.out
@@ -216,7 +214,7 @@ def test_segment_writes_an_overlay_next_to_the_video_and_prints_its_name(run: Ru
 def test_segment_writes_several_outputs_into_a_folder(run: Run, folder: Path, tmp_path: Path) -> None:
     result = run(
         "segment", folder / "clip.mp4", "-o", tmp_path, "--output", "masks", "cutout", "--stride", 2,
-        "--model", folder / "random.safetensors", cwd=tmp_path,
+        "--model", folder / "random.safetensors", "--size", 64, cwd=tmp_path,
     )  # fmt: skip
     assert result.code == 0, result.err
     masks = sorted((tmp_path / "clip_masks").iterdir())
@@ -326,6 +324,7 @@ def test_a_truncated_video_is_processed_as_far_as_it_goes(run: Run, folder: Path
 
 def test_quiet_prints_nothing_and_json_prints_only_json(run: Run, folder: Path, tmp_path: Path) -> None:
     command = ["segment", folder / "clip.mp4", "-o", tmp_path / "o.mp4", "--model", folder / "random.safetensors"]
+    command += ["--size", 64]
     quiet = run(*command, "--backend", "torch", "-q", cwd=tmp_path)
     assert quiet == (0, "", "")
     summary = json.loads(run(*command, "--json", cwd=tmp_path).out)

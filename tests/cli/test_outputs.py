@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import shutil
 import sys
 from pathlib import Path
 
@@ -12,8 +13,6 @@ import pytest
 
 from isomer.cli.main import main
 from isomer.pipeline import Summary
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
 
 
 class Terminal(io.StringIO):
@@ -24,9 +23,9 @@ class Terminal(io.StringIO):
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def folder(car_clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A folder with a short video, in which the commands run."""
-    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), tmp_path / "clip.mp4")
+    shutil.copy(car_clip, tmp_path / "clip.mp4")
     monkeypatch.chdir(tmp_path)
     return tmp_path
 

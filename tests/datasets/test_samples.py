@@ -88,12 +88,14 @@ def test_wide_samples_have_about_as_many_pixels(stills: Path, videos: Path, real
         assert shape == {128: (96, 160), 192: (128, 256)}[side]
     batch = collate([wide[i] for i in range(4)])
     assert batch.frame.shape[2:] == batch.flow.shape[2:] == batch.mask.shape[2:]
-    half = [create_samples(stills, real=0.0, sizes=(64,), wide=0.5)[4 * step].mask.shape for step in range(40)]
+    mixed = create_samples(stills, real=0.0, sizes=(64,), wide=0.5)
+    half = [mixed[4 * step].mask.shape for step in range(40)]
     assert 10 <= half.count((64, 64)) <= 30
 
 
 def test_real_and_motionless_samples_have_the_configured_fractions(stills: Path, videos: Path) -> None:
-    samples = [create_samples(stills, videos, real=0.25, drop_motion=0.3, motion_from_frame=0.2)[i] for i in range(120)]
+    dataset = create_samples(stills, videos, real=0.25, drop_motion=0.3, motion_from_frame=0.2)
+    samples = [dataset[i] for i in range(120)]
     real_count = sum(str(videos) in sample.sources[0] for sample in samples)
     white_count = sum(bool((sample.flow == 255).all()) for sample in samples)
     frame_as_flow_count = sum(np.array_equal(sample.flow, sample.frame) for sample in samples)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import errno
-import itertools
 import json
 import os
 import pickle
@@ -469,16 +468,24 @@ def test_mobilenet_weights_load(shared: Path) -> None:
         assert all(torch.equal(file.get_tensor(name).float(), state[name]) for name in names)
 
 
-@pytest.mark.parametrize(("name", "other"), list(itertools.permutations(ENCODERS, 2)))
-def test_weights_of_another_encoder_are_refused(name: str, other: str, tmp_path: Path) -> None:
-    path = tmp_path / "imagenet.pth"
-    torch.save(imagenet_file(other), path)
+@pytest.fixture(scope="module")
+def imagenet_paths(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
+    """Return a file with random weights for each encoder."""
+    folder = tmp_path_factory.mktemp("imagenet")
+    for name in ENCODERS:
+        torch.save(imagenet_file(name), folder / f"{name}.pth")
+    return {path.stem: path for path in folder.iterdir()}
+
+
+@pytest.mark.parametrize("name", ENCODERS)
+def test_weights_of_another_encoder_are_refused(name: str, imagenet_paths: dict[str, Path]) -> None:
     encoder = ENCODERS[name]()
     before = {key: tensor.clone() for key, tensor in encoder.state_dict().items()}
-    message = get_error(path, lambda file: load_encoder(encoder, file))
-    assert re.search(r"tensor '\S+' (\(.*\) is missing|is \(.*\) where \(.*\) is expected)", message)
-    assert type(encoder).__name__ in message
-    assert all(torch.equal(tensor, before[key]) for key, tensor in encoder.state_dict().items())
+    for other in ENCODERS.keys() - {name}:
+        message = get_error(imagenet_paths[other], lambda file: load_encoder(encoder, file))
+        assert re.search(r"tensor '\S+' (\(.*\) is missing|is \(.*\) where \(.*\) is expected)", message)
+        assert type(encoder).__name__ in message
+        assert all(torch.equal(tensor, before[key]) for key, tensor in encoder.state_dict().items()), other
 
 
 def test_weights_of_a_deeper_swin_are_refused(tmp_path: Path) -> None:
@@ -506,22 +513,23 @@ def test_encoder_weights_are_refused_as_a_network(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", list_models())
-@pytest.mark.parametrize("size", [(1, 1), (33, 70)])
 @torch.no_grad()
-def test_models_accept_any_size_and_process_samples_separately(name: str, size: tuple[int, int]) -> None:
+def test_models_accept_any_size_and_process_samples_separately(name: str) -> None:
     torch.manual_seed(0)
     model = create_model(name, pretrained=False)
     assert not model.training
-    frame, flow = torch.rand(2, 3, 3, *size)
-    logits = model(frame, flow)
-    assert logits.shape == (3, 1, *size)
-    torch.testing.assert_close(model(frame[1:2], flow[1:2]), logits[1:2], rtol=1e-4, atol=1e-4)
+    for size in (1, 1), (33, 70):
+        frame, flow = torch.rand(2, 3, 3, *size)
+        logits = model(frame, flow)
+        assert logits.shape == (3, 1, *size)
+        torch.testing.assert_close(model(frame[1:2], flow[1:2]), logits[1:2], rtol=1e-4, atol=1e-4)
 
 
 def test_tensor_names_match_the_published_layout(shared: Path) -> None:
     for encoder in ("mit_b0", "swin_tiny"):
         expected = json.loads((shared / "reference" / f"state_dict_{encoder}.json").read_text())
-        state = create_model(f"isomer_{encoder}", pretrained=False).state_dict()
+        with torch.device("meta"):
+            state = create_model(f"isomer_{encoder}", pretrained=False).state_dict()
         assert {name: list(tensor.shape) for name, tensor in state.items()} == expected
 
 

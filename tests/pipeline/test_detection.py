@@ -183,7 +183,7 @@ def test_options_of_the_main_network_get_a_warning(tracker):
         segment_video("clip", "out", formats=["masks"], commercial=True, size=128)
 
 
-def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(monkeypatch):
+def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network, monkeypatch):
     monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
     assert run("objects clip --size 64 --detail 0 -o clip.isomer.json") == 0
     with pytest.raises(ArgumentError, match="commercial: the project was made without it"):

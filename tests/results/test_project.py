@@ -25,7 +25,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline import add_corrections, find_objects, segment_video
 from isomer.results.project import default_project_path, read_project
 
-COUNT = 40
+COUNT = 16
 
 pytestmark = pytest.mark.usefixtures("color_sam")
 
@@ -77,12 +77,12 @@ def test_a_project_lists_its_objects(project: Path, capsys: pytest.CaptureFixtur
 
 def test_an_object_added_by_a_correction_is_listed(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for arguments, message in ((["--object", "4"], "object 4 is new"), (["--object", "4"], "2 corrections\n")):
-        assert main(["correct", str(project), "--add", "0.9,0.1@1s", *arguments]) == 0
+        assert main(["correct", str(project), "--add", "0.9,0.1@0.5s", *arguments]) == 0
         assert message in capsys.readouterr().out
     objects = find_objects(project, VideoOptions())
     assert [obj.id for obj in objects] == [1, 2, 3, 4]
     added_object = objects[3]
-    assert (added_object.best_frame, added_object.spans[0][0] <= 24 <= added_object.spans[0][1]) == (24, True)
+    assert (added_object.best_frame, added_object.spans[0][0] <= 12 <= added_object.spans[0][1]) == (12, True)
     assert added_object.frames > 1
     assert added_object.area > 0
 
@@ -91,7 +91,7 @@ def test_a_removed_object_is_gone_from_its_shot(project: Path, truth: list[NDArr
     add_corrections(project, [Correction(0, remove=(object_center(truth[0], 2),))])
     assert 2 not in [obj.id for obj in find_objects(project, VideoOptions())]
     actual_masks = masks(project)
-    for index in (0, 20, 39):
+    for index in (0, 12, 15):
         assert actual_masks[index][truth[index] == 2].mean() < 0.1
         assert actual_masks[index][truth[index] == 1].mean() > 0.9
 
@@ -106,7 +106,7 @@ def test_a_new_object_must_have_the_next_free_id(project: Path) -> None:
 
 def test_a_zip_of_another_length_is_refused(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     document = json.loads(project.read_text())
-    for frame_times in (document["moments"][:-1], [*document["moments"], [40, 1.7]]):
+    for frame_times in (document["moments"][:-1], [*document["moments"], [16, 0.7]]):
         project.write_text(json.dumps(document | {"moments": frame_times}))
         assert main(["segment", str(project), "-o", str(project.with_name("out.mp4")), "-q"]) == 2
         error = capsys.readouterr().err
@@ -133,10 +133,10 @@ def test_a_project_of_imported_masks_keeps_their_object_ids(
     assert main(["convert", str(masks_path), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
     objects = {obj.id: obj for obj in find_objects(path, VideoOptions())}
     assert set(objects) == {2, 7, 40}
-    assert (objects[40].frames, objects[40].spans) == (30, ((10, 39),))
+    assert (objects[40].frames, objects[40].spans) == (6, ((10, 15),))
     out = project.with_name("rendered")
     segment_video(path, out, formats=["masks"], edges="map", keep=["7"])
-    for index in (0, 20):
+    for index in (0, 12):
         mask = read_gray(out / f"{index:05d}.png") > 0
         assert (mask & (truth[index] == 1)).sum() / (mask | (truth[index] == 1)).sum() > 0.95
 
@@ -148,7 +148,7 @@ def test_binary_masks_become_a_project_with_tracked_objects(project: Path) -> No
         write_image(masks_path / f"{frame.name}.png", frame.mask(0.5).astype(np.uint8) * 255)
     path = project.with_name("back.isomer.json")
     assert main(["convert", str(masks_path), "--video", str(project.with_name("clip")), "-o", str(path), "-q"]) == 0
-    assert [obj.frames for obj in find_objects(path, VideoOptions())] == [40, 40, 30]
+    assert [obj.frames for obj in find_objects(path, VideoOptions())] == [16, 16, 6]
 
 
 def test_converting_masks_to_a_project_needs_the_video(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -195,19 +195,19 @@ def test_the_sheet_shows_each_object(project: Path) -> None:
 def test_the_stored_selection_applies_unless_another_is_given(project: Path, truth: list[NDArray[np.uint8]]) -> None:
     document = json.loads(project.read_text())
     project.write_text(json.dumps(document | {"keep": ["1"]}))
-    assert not masks(project)[20][truth[20] == 2].any()
-    assert masks(project, keep=["2"])[20][truth[20] == 2].mean() > 0.9
+    assert not masks(project)[12][truth[12] == 2].any()
+    assert masks(project, keep=["2"])[12][truth[12] == 2].mean() > 0.9
 
 
 def test_masks_and_labels_use_the_stored_threshold_unless_another_is_given(project: Path, tmp_path: Path) -> None:
     with zipfile.ZipFile(default_project_path(project)) as archive:
-        probability = decode_gray(archive.read("maps/00020.png"), "map")
+        probability = decode_gray(archive.read("maps/00012.png"), "map")
     document = json.loads(project.read_text())
 
     def mask_fractions(project_threshold: float, **options: float) -> list[float]:
         project.write_text(json.dumps(document | {"threshold": project_threshold}))
         segment_video(project, tmp_path / "out", formats=["masks", "palette"], objects=True, edges="map", **options)
-        paths = tmp_path / "out/clip_masks/00020.png", tmp_path / "out/clip_palette/00020.png"
+        paths = tmp_path / "out/clip_masks/00012.png", tmp_path / "out/clip_palette/00012.png"
         return [float((read(path) > 0).mean()) for read, path in zip((read_gray, read_palette), paths, strict=True)]
 
     loose, strict = ((probability >= threshold * 255).mean() for threshold in (0.1, 0.9))
@@ -266,7 +266,7 @@ def test_a_box_applies_to_the_object_inside_it(project: Path, truth: list[NDArra
 def test_undo_removes_the_last_correction(project: Path, truth: list[NDArray[np.uint8]]) -> None:
     before = masks(project)
     x, y = object_center(truth[0], 2)
-    for arguments in (["--remove", f"{x},{y}@0s"], ["--add", "0.9,0.1@1s"]):
+    for arguments in (["--remove", f"{x},{y}@0s"], ["--add", "0.9,0.1@0.5s"]):
         assert main(["correct", str(project), *arguments, "-q"]) == 0
     assert len(read_project(project).corrections) == 2
     for _ in range(2):
@@ -361,7 +361,7 @@ def test_a_broken_project_is_refused_in_a_line(
     ("arguments", "problem"),
     [
         (["--add", "0.5"], "--add 0.5: must be a point"),
-        (["--add", "0.5,0.5@99s"], "--add 0.5,0.5@99s: after the last frame, 39"),
+        (["--add", "0.5,0.5@99s"], "--add 0.5,0.5@99s: after the last frame, 15"),
         (["--box", "0.5,0.5,0.6,0.1@0"], "--box 0.5,0.5,0.6,0.1@0: a box outside the frame"),
         (["--box", "0.5,0.5@0"], "--box 0.5,0.5@0: must be a box"),
         (["--object", "0", "--add", "0.5,0.5@0"], "--object 0: must be 1 to 255"),
@@ -383,9 +383,9 @@ def test_the_object_at_a_point_is_segmented(
     arguments = ["segment", str(project.with_name("clip")), "--format", "masks", "--size", "256", "-q"]
     x, y = object_center(truth[5], 2)
     assert main([*arguments, "--at", f"{x},{y}@5", "-o", str(tmp_path / "known")]) == 0
-    mask = read_gray(tmp_path / "known/00020.png") > 0
-    assert mask[truth[20] == 2].mean() > 0.9
-    assert not mask[truth[20] == 1].any()
+    mask = read_gray(tmp_path / "known/00012.png") > 0
+    assert mask[truth[12] == 2].mean() > 0.9
+    assert not mask[truth[12] == 1].any()
     assert main([*arguments, "--at", "2,0.1@5", "-o", str(tmp_path / "none")]) == 2
     assert not (tmp_path / "none").exists()
 

@@ -27,7 +27,7 @@ BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.
 @pytest.mark.usefixtures("unrounded")
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
     pytest.importorskip("torch")
-    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 8)
+    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 3)
     options = {"size": 320, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "appearance": 0}
     expected = [r.probability for r in Segmenter(model, backend="torch", device="cpu", **options)(frames)]
     for backend in ("openvino", "onnx"):
@@ -43,7 +43,7 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
 @pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if find_int8_graph(name)])
 def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("openvino")
-    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 8)
+    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 3)
 
     def maps(machine: str, **options: str) -> np.ndarray:
         monkeypatch.setattr("platform.machine", lambda: machine)

@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import shutil
 import threading
 from fractions import Fraction
 from pathlib import Path
@@ -18,10 +19,16 @@ from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
 
 
+@pytest.fixture(scope="module")
+def rendered_clip(scene: Scene, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    path = tmp_path_factory.mktemp("scene") / "clip.mp4"
+    write_clip(SceneSource(scene, 8, Fraction(25)), path)
+    return path
+
+
 @pytest.fixture
-def clip(scene: Scene, tmp_path: Path) -> Path:
-    write_clip(SceneSource(scene, 8, Fraction(25)), tmp_path / "clip.mp4")
-    return tmp_path / "clip.mp4"
+def clip(rendered_clip: Path, tmp_path: Path) -> Path:
+    return Path(shutil.copy(rendered_clip, tmp_path))
 
 
 def segment(clip: Path, weights: Path, *arguments: object, **options: object) -> tuple[Path, ...]:
@@ -167,7 +174,7 @@ def test_a_failure_midway_leaves_neither_files_nor_threads(
 def test_video_without_an_object_gives_a_warning(
     clip: Path, weights: Path, threshold: float, has_warning: bool, recwarn: pytest.WarningsRecorder
 ) -> None:
-    segment_video(clip, model=weights, size=64, threshold=threshold)
+    segment(clip, weights, size=64, threshold=threshold)
     assert (
         sum("clip.mp4: no object found, all masks are empty" in str(warning.message) for warning in recwarn)
         == has_warning

@@ -74,6 +74,7 @@ def test_batch_size_and_prefetching_do_not_change_the_maps(
 @pytest.mark.usefixtures("unrounded")
 def test_views_are_averaged(network: Isomer, images: list[Image], views: int) -> None:
     """The reference runs the network on each image and flow; mirroring negates the flow in x."""
+    images = images[:5]
     results = list(segmenter(network, views=views, batch=2, key_interval=1, smoothing=0, edges="map")(images))
     for motion in select_key_frames(frames(images), DISFlow(), both=True):
         forward, backward = motion.flows

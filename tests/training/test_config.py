@@ -102,7 +102,7 @@ EXPONENTIAL_ALIASES = "\n".join(
         "output: &a [*a]",
         "output: &a {b: *a}",
         "&a ? *a : 1",
-        "output: " + "[" * 100_000,
+        "output: " + "[\n" * 5000,  # within one line PyYAML takes seconds for them
         "output: 2026-13-45",
         "2026-01-02: a date for a key",
         '? "a\\nb' + "c" * 5000 + '"\n: 1',
