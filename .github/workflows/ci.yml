@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        checks: ["", compat] # all that run by default; the programs of released versions, also the slow ones
+        checks: ["", compat] # all that run by default, with the slow tests; all programs of released versions
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -63,4 +63,4 @@ jobs:
           if ($LASTEXITCODE) { exit $LASTEXITCODE }
           .venv\Scripts\python .ci\check_masks.py clip_masks
       - run: python -m pip install -q -c constraints.txt -e ".[test]"
-      - run: python -m pytest -n 2 "@.ci/portable_tests.txt"
+      - run: python -m pytest -n 2 -m "slow or not slow" "@.ci/portable_tests.txt"

@@ -376,6 +376,7 @@ def kill_one_worker(shard_folder: Path) -> Iterator[list[int]]:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads ps")
+@pytest.mark.slow
 def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     weights: Path,
     write_clip: WriteClip,
@@ -530,7 +531,7 @@ def test_one_batch_at_a_time_writes_to_a_folder(
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it has no SIGTERM")
-@pytest.mark.parametrize("has_ray", [False, True])
+@pytest.mark.parametrize("has_ray", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_a_batch_that_a_signal_ends_leaves_nothing_half_written(
     has_ray: bool,
     weights: Path,
@@ -586,6 +587,7 @@ def test_unreachable_cluster_is_reported_at_once(
     assert "--address 127.0.0.1:1: Ray cannot be" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_unknown_model_is_reported_before_any_video(
     write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

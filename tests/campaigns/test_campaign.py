@@ -16,6 +16,7 @@ for extra in ("torch", "safetensors", "pydantic", "yaml", "ray"):
 KINDS = ["media", "images", "documents", "manifests", "recipes", "checkpoints", "flows", "zips", "streams", "names"]
 
 
+@pytest.mark.slow
 def test_every_try_ends_in_the_right_result_or_one_line(tmp_path: Path) -> None:
     command = [sys.executable, Path(__file__).with_name("run.py"), "--share", "0.015", *KINDS]
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)

@@ -21,10 +21,13 @@ PROGRAMS = sorted(path for path in Path(__file__).with_name("programs").iterdir(
 CLIP = "synth clip.mp4 --size 320x192 --frames 12"  # the command by which most programs begin
 TIMEOUT = 900  # seconds per program; the longest takes 150 on two idle cores
 # These take up to a minute each, so only `.ci/run compat` runs them.
-SLOW = re.compile(r"c08|c12|r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)|r4_(a|c|s02)")
+LONGEST = re.compile(r"c08|c12|r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)|r4_(a|c|s02)")
 MISSING_EXTRA = re.compile(r"[\w.]+: needs \w+; .*pip install .*|No module named '(?!isomer)[\w.]+'")
 
-pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="the programs are for POSIX systems")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform == "win32", reason="the programs are for POSIX systems"),
+]
 
 
 class Run(NamedTuple):
@@ -78,8 +81,8 @@ def path(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.name)
 def test_program_works(program: Path, path: str) -> None:
-    if SLOW.match(program.name) and not os.environ.get("ISOMER_ALL_PROGRAMS"):
-        pytest.skip("slow; set ISOMER_ALL_PROGRAMS=1")
+    if LONGEST.match(program.name) and not os.environ.get("ISOMER_ALL_PROGRAMS"):
+        pytest.skip("takes up to a minute; set ISOMER_ALL_PROGRAMS=1")
     code, output = run_program(program, path)
     if code == 0:
         return

@@ -32,6 +32,7 @@ def test_crops_of_features_and_target_are_aligned() -> None:
         torch.testing.assert_close(features[..., -1], target[:, 0, ::2, ::2])
 
 
+@pytest.mark.slow
 def test_a_head_learns_to_find_the_object() -> None:
     torch.manual_seed(0)
     samples = [create_sample(seed) for seed in range(12)]

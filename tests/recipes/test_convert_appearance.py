@@ -16,6 +16,7 @@ from isomer.recipes.appearance.network import AppearanceNetwork  # noqa: E402
 @pytest.mark.skipif(
     tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
 )
+@pytest.mark.slow
 def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("isomer.recipes.appearance.network._BLOCKS", 2)  # all are alike
     torch.manual_seed(0)

@@ -41,6 +41,7 @@ def test_the_rough_map_of_an_image_shows_its_object():
     assert 0.5 < iou(ImagePredictor(np.random.default_rng(0))(image, mask).rough, mask) < 1
 
 
+@pytest.mark.slow
 def test_a_prolonged_run_gives_the_weights_of_a_whole_one(tmp_path):
     sampler = create_sampler()
 

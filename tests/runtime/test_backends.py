@@ -27,6 +27,11 @@ Image = NDArray[np.uint8]
 
 _PACKAGES = {"openvino": ["openvino"], "onnx": ["onnxruntime", "onnx", "onnxscript"]}
 
+BUNDLED = "isomer_mobilenet_v2"  # needs no conversion
+with_conversion = pytest.mark.parametrize(
+    "backend_name", ["openvino", pytest.param("onnx", marks=pytest.mark.slow)], indirect=True
+)
+
 
 @pytest.fixture(params=list(_PACKAGES))
 def backend_name(request: pytest.FixtureRequest) -> str:
@@ -48,6 +53,7 @@ def region_similarity(first_maps: NDArray[np.float32], second_maps: NDArray[np.f
     return float((first & second).sum() / (first | second).sum())
 
 
+@with_conversion
 def test_masks_match_pytorch_for_any_size_and_batch(
     backend_name: str, weights: Path, network: Isomer, inputs: tuple[Image, Image]
 ) -> None:
@@ -63,22 +69,23 @@ def test_masks_match_pytorch_for_any_size_and_batch(
         assert region_similarity(actual, expected) >= 0.995
 
 
+@with_conversion
 def test_inputs_are_not_swapped(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
     backend = create_backend(weights, backend_name)
     assert np.abs(backend(*inputs) - backend(*inputs[::-1])).max() > 0.1
 
 
-def test_results_are_not_overwritten(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
-    backend = create_backend(weights, backend_name)
+def test_results_are_not_overwritten(backend_name: str, inputs: tuple[Image, Image]) -> None:
+    backend = create_backend(BUNDLED, backend_name)
     first = backend(*inputs)
     first_copy = first.copy()
-    backend(*inputs[::-1])
+    assert (backend(*inputs[::-1]) != first_copy).any()
     np.testing.assert_array_equal(first, first_copy)
 
 
-def test_deleting_a_backend_frees_its_network(backend_name: str, weights: Path, inputs: tuple[Image, Image]) -> None:
+def test_deleting_a_backend_frees_its_network(backend_name: str, inputs: tuple[Image, Image]) -> None:
     """Without reference cycles, the garbage collector cannot delete a network while another thread uses OpenVINO."""
-    backend = create_backend(weights, backend_name)
+    backend = create_backend(BUNDLED, backend_name)
     backend(*inputs)
     reference_to_backend = weakref.ref(backend)
     gc.disable()
@@ -89,6 +96,7 @@ def test_deleting_a_backend_frees_its_network(backend_name: str, weights: Path, 
         gc.enable()
 
 
+@with_conversion
 def test_conversion_is_cached(
     backend_name: str,
     weights: Path,

@@ -34,7 +34,7 @@ def overwrite_weights(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("damage", [truncate_files, delete_files], ids=["truncated", "emptied"])
-@pytest.mark.parametrize("backend", ["openvino", "onnx"])
+@pytest.mark.parametrize("backend", ["openvino", pytest.param("onnx", marks=pytest.mark.slow)])
 def test_damaged_network_is_created_again(
     weights: Path,
     tmp_path: Path,

@@ -41,6 +41,7 @@ def test_openvino_matches_pytorch_for_any_batch_and_size(network: Isomer, tmp_pa
     np.testing.assert_allclose(actual, expected.numpy(), atol=1e-3 if processing else 2e-2)
 
 
+@pytest.mark.slow
 def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     onnx = pytest.importorskip("onnx")
     onnxruntime = pytest.importorskip("onnxruntime")
@@ -64,6 +65,7 @@ def test_command_exports_a_named_model_in_each_format(file: str, name: str, monk
     assert [(network.config.encoder, *rest) for network, *rest in calls] == [("mobilenet_v2", Path(file), name)]
 
 
+@pytest.mark.slow
 def test_torch_program_loads_without_isomer(network: Isomer, tmp_path: Path) -> None:
     assert export_network(network, tmp_path / "net.pt2", "torch") < 1e-3
     code = (
@@ -108,6 +110,7 @@ def clip(scene: Scene, tmp_path: Path) -> Path:
     return tmp_path / "clip.mp4"
 
 
+@pytest.mark.slow
 def test_int8_file_works_as_a_model_and_its_accuracy_is_printed(
     weights: Path, clip: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -60,6 +60,7 @@ def test_all_weights_have_gradients(config_file: Path, encoder: str) -> None:
     assert [name for name in names_without_gradient if not name.endswith(shifts)] == []
 
 
+@pytest.mark.slow
 def test_only_frozen_parts_keep_their_weights(config_file: Path) -> None:
     config = load_config(config_file, ["model.freeze=[stem, blocks.1]", "optimizer.steps=3"])
     before = build_model(config.model)
@@ -82,6 +83,7 @@ def test_a_frozen_part_may_be_a_pattern_or_one_encoder(config_file: Path) -> Non
         assert parameter.requires_grad != (name.startswith("backbone_y.") or ".depthwise." in name)
 
 
+@pytest.mark.slow
 def test_mixed_precision_works_on_one_device(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     types = set()
     forward = Isomer.forward_with_heat_maps
@@ -127,6 +129,7 @@ def train_until_killed(config: TrainConfig, step: int, monkeypatch: pytest.Monke
             train(config)
 
 
+@pytest.mark.slow
 def test_killed_run_resumes_exactly(config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """It is killed before its first checkpoint and after it. MiT-B0 has drop path, so random numbers matter too."""
     options = ["model.encoder=mit_b0", "optimizer.batch=2"]
@@ -146,6 +149,7 @@ TRAPEZOID_OPTIONS = ["optimizer.batch=2", "optimizer.schedule=trapezoid", "optim
 
 
 @pytest.mark.parametrize(("saved", "steps", "decay"), [(3, 6, 2), (1, 3, 2), (3, 4, 1), (1, 5, 4)])
+@pytest.mark.slow
 def test_number_of_steps_can_change_before_the_decay(
     config_file: Path, saved: int, steps: int, decay: int, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -160,6 +164,7 @@ def test_number_of_steps_can_change_before_the_decay(
     assert read_scalars(first.output) == read_scalars(reference_config.output)
 
 
+@pytest.mark.slow
 def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     options = ["optimizer.batch=2", "optimizer.steps=3"]
     for schedule in (TRAPEZOID_OPTIONS, ["optimizer.schedule=cosine"], ["optimizer.schedule=constant"]):
@@ -177,6 +182,7 @@ def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys
         assert "when the run began, and its 3 steps depend on them; set them back" in error
 
 
+@pytest.mark.slow
 def test_run_resumes_exactly_after_ctrl_c(
     config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -205,6 +211,7 @@ def test_run_resumes_exactly_after_ctrl_c(
     assert read_weights(tmp_path / "run") == read_weights(tmp_path / "whole")
 
 
+@pytest.mark.slow
 def test_only_the_command_changes_the_allocator(config_file: Path, allocator_calls: list[None]) -> None:
     options = ["optimizer.steps=1", "optimizer.warmup=0"]
     assert train(load_config(config_file, options))
@@ -231,6 +238,7 @@ print(faults(), faults())
     assert second < first / 10
 
 
+@pytest.mark.slow
 def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     config = load_config(config_file, ["save_every=2"])
     original_losses = loop._losses
@@ -250,6 +258,7 @@ def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch
     assert all(p.isfinite().all() for p in saved_model.parameters())
 
 
+@pytest.mark.slow
 def test_full_disk_keeps_the_earlier_checkpoint(config_file: Path) -> None:
     resource = pytest.importorskip("resource", reason="needs limits of processes")
     config = load_config(config_file, ["optimizer.schedule=constant", "optimizer.steps=1"])
@@ -270,6 +279,7 @@ def test_full_disk_keeps_the_earlier_checkpoint(config_file: Path) -> None:
     assert not [path for path in config.output.iterdir() if path.name.startswith(".")]
 
 
+@pytest.mark.slow
 def test_resume_refuses_damaged_and_foreign_states(config_file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     config = load_config(config_file, ["optimizer.steps=1"])
     assert train(config)
@@ -304,6 +314,7 @@ def test_changed_validation_resets_the_best_score(config_file: Path, tmp_path: P
     assert Checkpoint(path, other, *state).restore() == (3, -1.0)
 
 
+@pytest.mark.slow
 def test_output_folder_is_locked(
     config_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -390,6 +401,7 @@ def test_shared_batch_norm_supports_bfloat16(tmp_path: Path) -> None:
     torch.testing.assert_close(shared.running_var, single.running_var)
 
 
+@pytest.mark.slow
 def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_path: Path) -> None:
     options = ["optimizer.steps=4", "model.fusion=isomer", "optimizer.warmup=0"]
     single_config = load_config(config_file, [*options, f"output={tmp_path / 'alone'}"])
@@ -417,6 +429,7 @@ def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_pat
     )
 
 
+@pytest.mark.slow
 def test_gradient_accumulation_equals_one_pass(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Batch norm is fixed, because its statistics differ between the passes."""
     monkeypatch.setattr(nn.BatchNorm2d, "train", lambda self, mode=True: nn.Module.train(self, False))
@@ -480,6 +493,7 @@ def test_training_starts_from_initial_weights(config_file: Path, tmp_path: Path)
         )
 
 
+@pytest.mark.slow
 def test_100_steps_reduce_the_validation_error(config_file: Path) -> None:
     options = ["optimizer.steps=100", "optimizer.batch=4", "optimizer.ema=0.95", "optimizer.warmup=10",
                "optimizer.encoder_learning_rate=6e-4", "optimizer.learning_rate=2e-3", "data.real=0",
