@@ -7,8 +7,10 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import numpy as np
+from color_sam import ColorSam
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
@@ -18,6 +20,7 @@ from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
+from isomer.pipeline.store import open_session
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.results.results import Step
@@ -26,6 +29,7 @@ from isomer.serve.options import Limits
 from isomer.serve.result_tasks import ResultRequest, write_result
 from isomer.serve.tasks import JobSummary
 from isomer.serve.worker_process import Report
+from isomer.tracking import session
 from isomer.tracking.geometry import cell_at, draw_box
 
 Values = NDArray[np.uint8]
@@ -148,6 +152,12 @@ class Splitter(Selector):
     """The same, but a point to add is always on a thing of its own."""
 
     _splits = True
+
+
+def open_color_session(*arguments: Any) -> session.Session:
+    """Open the real session, which tracks by colors instead of with SAM 2 for the rest of this process."""
+    session.load_sam2 = lambda _: ColorSam()
+    return open_session(*arguments)
 
 
 def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:

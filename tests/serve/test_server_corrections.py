@@ -292,7 +292,7 @@ def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, mo
 
 
 def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
     job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=2)))
     address, before = f"/v1/jobs/{job['id']}", masks(client, job)
     assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201

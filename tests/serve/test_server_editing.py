@@ -125,7 +125,7 @@ def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip:
 
 
 def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
     address, expected = f"/v1/jobs/{job['id']}/corrections", masks(client, job, edges="map")[0] > 0
     rows, columns = np.indices(expected.shape)

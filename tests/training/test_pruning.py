@@ -105,10 +105,11 @@ def test_higher_tolerance_removes_more_channels(network: Isomer) -> None:
 
 @torch.no_grad()
 def test_frame_encoder_is_not_pruned_by_default(network: Isomer) -> None:
-    widths = {name: block.width for name, block in hidden_blocks(network).items()}
-    pruned = prune(network, pairs(side=32), 0.9)
-    assert list(pruned.config.hidden) == [name for name in widths if not name.startswith("backbone_x")]
-    assert all(count < widths[name] for name, count in pruned.config.hidden.items())
+    widths = dict.fromkeys(hidden_blocks(network), 32)  # the search takes long in wide blocks
+    torch.manual_seed(0)
+    pruned = prune(Isomer(IsomerConfig(head_width=16, hidden=dict(widths))).eval(), pairs(side=32), 0.9)
+    narrowed = [name for name, block in hidden_blocks(pruned).items() if block.width < widths[name]]
+    assert narrowed == [name for name in widths if not name.startswith("backbone_x")]
 
 
 def test_part_without_hidden_channels_is_refused(network: Isomer) -> None:
