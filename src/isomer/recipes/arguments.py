@@ -31,12 +31,13 @@ def run_recipe(main: Callable[[], None]) -> None:
         sys.exit(2)
 
 
-def create_parser(docstring: str | None, steps: int) -> argparse.ArgumentParser:
+def create_parser(docstring: str | None, steps: int, *, has_videos: bool = True) -> argparse.ArgumentParser:
     """Return a parser with the options for the data and for the length of the training."""
     parser = argparse.ArgumentParser(description=(docstring or "").partition("\n")[0])
     parser.add_argument("--images", type=Path, nargs="*", default=[], help="folders with images and masks")
-    parser.add_argument("--videos", type=Path, nargs="*", default=[], help="datasets of videos with masks")
-    parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
+    if has_videos:
+        parser.add_argument("--videos", type=Path, nargs="*", default=[], help="datasets of videos with masks")
+        parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
     parser.add_argument("--steps", type=int, default=steps, help="number of steps")
     return parser
 

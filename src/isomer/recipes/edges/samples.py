@@ -1,0 +1,69 @@
+"""Training samples for the edge network: tiles on the outline of a scene's rough map."""
+
+from __future__ import annotations
+
+import cv2
+import numpy as np
+
+from isomer.flow.warp import warp_backward
+from isomer.networks.edges import TILE
+from isomer.recipes.edges.hair import Values
+from isomer.synthetic.scene import Image
+from isomer.training.simulated_motion import smooth_noise
+
+_REAL = 0.5  # fraction of the samples with the stream's map; the others have their true mask with simulated errors
+_OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
+
+
+def find_outline(scene: Image) -> Image:
+    """Return some points (y, x) on the true outline of a scene, divided by 2, uint8 [n, 2]."""
+    mask = (scene[::2, ::2, 3] > 127).view(np.uint8)
+    return np.argwhere(mask > cv2.erode(mask, np.ones((3, 3), np.uint8)))[::4].astype(np.uint8)
+
+
+def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image]:
+    """Return a tile, uint8 [TILE, TILE, 4], and the same place at twice the size with true alpha as fourth channel."""
+    center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
+    top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
+    crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], rng.integers(4))[:: rng.choice((-1, 1))]
+    large, streamed = np.ascontiguousarray(crop[..., :4]), np.ascontiguousarray(crop[..., 4])
+    large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
+    tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
+    if rng.random() < _REAL and streamed.max() > 127:
+        rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
+    else:
+        rough = _simulate_map(rng, tile[..., 3] / np.float32(255))
+    tile[..., 3] = np.clip(255 * rough + 0.5, 0, 255)
+    return tile, large
+
+
+def _draw_recoloring(rng: np.random.Generator) -> Values:
+    """Return a matrix [4, 5] that changes the colors of RGBA."""
+    saturation, gain = np.exp(rng.normal(0, 0.3)), np.exp(rng.normal(-0.1, 0.2) + rng.normal(0, 0.05, (3, 1)))
+    matrix = np.eye(4, 5, dtype=np.float32)
+    matrix[:3, :3] = gain * (saturation * np.eye(3) + (1 - saturation) / 3)
+    matrix[:3, 4] = rng.normal(4, 8)
+    if rng.random() < 0.15:
+        matrix[:3] = matrix[rng.permutation(3)]
+    return matrix
+
+
+def _simulate_map(rng: np.random.Generator, alpha: Values) -> Values:
+    """Return a map that lacks detail, is out of place, bulges or caves in, and may have a hole or a speck."""
+    smooth = cv2.GaussianBlur(alpha, (0, 0), np.exp(rng.uniform(-0.7, 1.4)))
+    mask = (smooth > rng.uniform(0.3, 0.6)).view(np.uint8)
+    inside, outside = (cv2.distanceTransform(side, cv2.DIST_L2, 3).clip(0, TILE) for side in (mask, 1 - mask))
+    error = 5 * rng.random() ** 2
+    depth = inside - outside + error * (smooth_noise(rng, TILE, 2, 6) + rng.normal(0.2, 0.5))
+    if rng.random() < 0.15:
+        spot, sign = np.zeros((TILE, TILE), np.uint8), rng.choice((-1, -1, 1))
+        cv2.ellipse(spot, (rng.uniform(12, 52, 2).tolist(), rng.uniform(3, 20, 2).tolist(), rng.uniform(0, 180)), 1, -1)
+        depth = np.where(spot, sign * rng.uniform(0.3, 3), depth)
+    softness = np.exp(rng.uniform(-1, 0.5) + 0.4 * smooth_noise(rng, TILE, 2, 5)) * (1 + error / 4)
+    rough = cv2.GaussianBlur(np.asarray(0.5 + 0.5 * np.tanh(depth / (2 * softness)), np.float32), (0, 0), 0.8)
+    return _displace(rng, np.asarray(rough, np.float32), error / 2)
+
+
+def _displace(rng: np.random.Generator, rough: Values, reach: float) -> Values:
+    """Return a map as after interpolation along a wrong flow."""
+    return warp_backward(rough, np.float32(reach) * np.dstack([smooth_noise(rng, TILE, 2, 5) for _ in range(2)]))

@@ -1,0 +1,198 @@
+"""Composites with exact alpha, and the probability maps that the stream gives for them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+
+from isomer.masks import iou
+from isomer.recipes.edges.hair import Values, add_hair
+from isomer.segment import Segmenter
+from isomer.spool import probability_to_uint8
+from isomer.synthetic.motion import similarity
+from isomer.synthetic.scene import Image
+from isomer.training.augmentation import compress_jpeg, warp_image
+from isomer.training.simulated_motion import smooth_noise
+
+SIDE = 384
+"""Side of a scene in pixels."""
+
+_PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, with their light and shadows
+_CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
+_HAIRY = 0.6  # fraction with hair
+_CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
+_MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
+
+
+class SceneMaker:
+    """Creates random scenes.
+
+    Args:
+        objects: RGB photographs, each with the mask of its object.
+        textures: RGB photographs for surfaces and backgrounds.
+    """
+
+    def __init__(self, objects: Sequence[tuple[Image, Image]], textures: Sequence[Image]) -> None:
+        self._objects, self._textures = objects, textures
+        # Small sizes, because a scene is only a part of a frame.
+        self._streams = [Segmenter(size=size, detail=size, appearance=0, edges="map", ahead=0) for size in (128, 192)]
+
+    def __call__(self, rng: np.random.Generator) -> Image:
+        """Return a scene, uint8 [SIDE, SIDE, 5]: RGB, alpha, and the stream's map, which is 0 if the stream failed."""
+        if rng.random() < _PHOTOGRAPHED:
+            colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
+            front, background = colors * alpha[..., None], colors
+        else:
+            front, alpha = self._draw_object(rng)
+            background = self._draw_background(rng, front.sum((0, 1)) / (alpha.sum() + 1))
+        image = _record(rng, front + (1 - alpha[..., None]) * background)
+        rough = self._segment(rng, image, alpha, background.clip(0, 255).astype(np.uint8))
+        is_found = iou(rough >= 0.5, alpha >= 0.5) >= _MIN_IOU
+        return np.dstack([image, probability_to_uint8(alpha), probability_to_uint8(rough) * is_found])
+
+    def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values]:
+        """Return the colors of an object times its alpha, and the alpha."""
+        if rng.random() < _CUT_OUT:
+            colors, alpha = self._photograph(rng, rng.uniform(1.1, 2.5))
+            inner = cv2.erode(alpha, np.ones((5, 5), np.uint8))[..., None] ** 4 + 1e-6
+            around = _blur(colors * inner, 4) / _blur(inner, 4)[..., None]  # without a rim of its old background
+            colors = around + _blur(inner, 1)[..., None] * (colors - around)
+        else:
+            colors, alpha = self._draw_surface(rng), _draw_shape(rng)
+            for _ in range(rng.integers(3)):  # skin, sleeves and collars
+                part = np.clip(30 * (smooth_noise(rng, SIDE, 2, 7) - 0.4), 0, 1)[..., None]
+                colors = colors + part * (self._draw_surface(rng) - colors)
+            light = 2 * (1 - _blur(alpha, rng.uniform(1, 6))).clip(0, 0.5) * smooth_noise(rng, SIDE, 2, 6)
+            colors = colors * np.exp(rng.uniform(0, 0.5) * light)[..., None]  # round things, and light on their rim
+        if rng.random() < _HAIRY:
+            colors, alpha = add_hair(rng, colors, alpha)
+        layer = np.dstack([colors.clip(0, 255) * alpha[..., None], alpha]).astype(np.float32)
+        if rng.random() < 0.3:
+            part = np.clip(smooth_noise(rng, SIDE, 2, 5) + rng.uniform(0, 1.5), 0, 1)[..., None]
+            layer += part * (cv2.filter2D(layer, -1, _draw_streak(rng)) - layer)
+        layer = _blur(layer, np.exp(rng.uniform(-1.2, 1.0 if rng.random() < 0.3 else 0)))
+        return layer[..., :3], np.ascontiguousarray(layer[..., 3].clip(0, 1))
+
+    def _draw_background(self, rng: np.random.Generator, object_color: Values) -> Values:
+        background = self._crop_texture(rng) if rng.random() < 0.7 else self._draw_surface(rng)
+        if rng.random() < 0.4:
+            part = np.clip(20 * (smooth_noise(rng, SIDE, 2, 6) + 0.1 * smooth_noise(rng, SIDE, 20, 90)), 0, 1)
+            background = background + part[..., None] * (_draw_leaves(rng, background) - background)
+        if rng.random() < _CLUTTERED:
+            clutter = np.roll(_draw_shape(rng), rng.integers(SIDE, size=2).tolist(), (0, 1))[..., None]
+            background = background + clutter * (self._draw_surface(rng) - background)
+        if rng.random() < 0.25:  # dark hair before dark trees
+            gain = (object_color + 10) / (background.mean((0, 1)) + 10)
+            background = background * gain ** np.float32(rng.uniform(0.4, 1))
+        return _blur(background, np.exp(rng.uniform(-1.2, 1.5 if rng.random() < 0.4 else 0)))
+
+    def _draw_surface(self, rng: np.random.Generator) -> Values:
+        """Return a photograph, or cloth or skin: one color with the folds of a photograph."""
+        texture = self._crop_texture(rng)
+        if rng.random() < 0.35:
+            return texture
+        color = texture[rng.integers(SIDE), rng.integers(SIDE)] if rng.random() < 0.7 else rng.uniform(0, 255, 3)
+        folds = (texture[..., 1] - texture[..., 1].mean()) / 128 * rng.uniform(0, 0.5)
+        folds += rng.uniform(0, 0.25) * smooth_noise(rng, SIDE, 3, 16)
+        folds += 0.15 * rng.random() ** 3 * smooth_noise(rng, SIDE, 60, 300)
+        return np.asarray((color + 8) * np.exp(folds)[..., None], np.float32)
+
+    def _crop_texture(self, rng: np.random.Generator) -> Values:
+        is_object = rng.random() < 0.4 or not self._textures
+        image = self._objects[rng.integers(len(self._objects))][0] if is_object else self._pick_texture(rng)
+        center = tuple(rng.uniform(0.2, 0.8, 2) * image.shape[1::-1])
+        angle = rng.uniform(0, 2 * np.pi) if rng.random() < 0.5 else 0
+        matrix = similarity(angle, np.exp(rng.uniform(-0.2, 0.9)), center, (SIDE / 2, SIDE / 2))
+        crop = cv2.warpAffine(image, matrix[:2], (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REFLECT)
+        return np.asarray(crop * np.exp(rng.normal(0, 0.2) + rng.normal(0, 0.06, 3)).astype(np.float32), np.float32)
+
+    def _pick_texture(self, rng: np.random.Generator) -> Image:
+        return self._textures[rng.integers(len(self._textures))]
+
+    def _photograph(self, rng: np.random.Generator, zoom: float) -> tuple[Values, Values]:
+        image, mask = self._objects[rng.integers(len(self._objects))]
+        center = image.shape[1] / 2, image.shape[0] * (0.5 - rng.uniform(0, 0.4) * (1 - 1 / zoom))
+        matrix = similarity(rng.normal(0, 0.2), zoom, center, (SIDE / 2, SIDE / 2))[:2]
+        colors = cv2.warpAffine(image, matrix, (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE)
+        alpha = _blur(cv2.warpAffine(mask, matrix, (SIDE, SIDE)) / np.float32(255), zoom)
+        return colors.astype(np.float32), np.asarray(np.clip(1.6 * (alpha - 0.5) + 0.5, 0, 1), np.float32)
+
+    def _segment(self, rng: np.random.Generator, image: Image, alpha: Values, background: Image) -> Values:
+        """Return the stream's map of a scene, as the middle one of three frames in which both layers move."""
+        motions, center = rng.normal(0, (0.03, 5, 5), (2, 3)), (SIDE / 2, SIDE / 2)
+
+        def move(layer: Image, angle: float, x: float, y: float) -> Image:
+            return warp_image(layer, similarity(angle, 1, center, (SIDE / 2 + x, SIDE / 2 + y)), (SIDE, SIDE))
+
+        def frame_at(time: int) -> Image:
+            moved = move(np.dstack([image, probability_to_uint8(alpha)]), *time * motions[0])
+            return np.where(moved[..., 3:] > 127, moved[..., :3], move(background, *time * motions[1]))
+
+        stream = self._streams[rng.integers(len(self._streams))]
+        return list(stream([frame_at(-1), image, frame_at(1)]))[1].probability
+
+
+def _draw_shape(rng: np.random.Generator) -> Values:
+    """Return the alpha of a body with limbs, fingers, corners and gaps."""
+    side = 2 * SIDE
+    canvas = np.zeros((side, side), np.uint8)
+    for _ in range(rng.integers(1, 4)):
+        center, radii = side * rng.uniform(0.35, 0.65, 2), side * rng.uniform(0.1, 0.33, 2)
+        angles = np.sort(rng.uniform(0, 2 * np.pi, 7)) if rng.random() < 0.25 else np.linspace(0, 2 * np.pi, 90)
+        cv2.fillPoly(canvas, [(center + radii * np.column_stack([np.cos(angles), np.sin(angles)])).astype(int)], 255)
+    for _ in range(rng.integers(5)):
+        point, angle = side * rng.uniform(0.35, 0.65, 2), rng.uniform(0, 2 * np.pi)
+        width = side * np.exp(rng.uniform(-4.3, -2.2))
+        for _ in range(2):
+            end = point + side * rng.uniform(0.12, 0.28) * np.array([np.cos(angle), np.sin(angle)])
+            cv2.line(canvas, point.astype(int).tolist(), end.astype(int).tolist(), 255, int(width))
+            point, angle, width = end, angle + rng.normal(0, 1), 0.8 * width
+        for finger in angle + rng.uniform(0.15, 0.4) * np.arange(-2, 3) if rng.random() < 0.4 else ():
+            end = point + rng.uniform(1.2, 2) * width * np.array([np.cos(finger), np.sin(finger)])
+            cv2.line(canvas, point.astype(int).tolist(), end.astype(int).tolist(), 255, int(width / 4) + 2)
+    smooth = _blur(cv2.resize(canvas, (SIDE, SIDE), interpolation=cv2.INTER_AREA) / np.float32(255), 0.8)
+    x, y = (
+        axis
+        + rng.uniform(0, 12) * smooth_noise(rng, SIDE, 3, 8)
+        + 2 * rng.random() ** 2 * smooth_noise(rng, SIDE, 9, 40)
+        for axis in np.indices((SIDE, SIDE), np.float32)[::-1]
+    )
+    bent = cv2.remap(smooth, x.astype(np.float32), y.astype(np.float32), cv2.INTER_LINEAR)
+    return np.asarray(np.clip(2 * bent - 0.5, 0, 1), np.float32)
+
+
+def _draw_leaves(rng: np.random.Generator, texture: Values) -> Values:
+    """Return foliage, gravel or grass in the colors of a texture: many small things that hide each other."""
+    leaves, size = np.ascontiguousarray(texture[::-1]), np.exp(rng.uniform(0.5, 2.7))
+    stretch, angle, spread = np.exp(rng.uniform(0, 2)), rng.uniform(0, np.pi), rng.uniform(0, 1.5)
+    color = np.array([70, 95, 45]) * rng.uniform(0.4, 1.5) if rng.random() < 0.5 else texture[SIDE // 2, SIDE // 2]
+    count = min(int(2 * SIDE**2 / size**2), 12_000)
+    starts, angles = rng.uniform(0, SIDE, (count, 2)), rng.normal(angle, spread, count)
+    ends = starts + (size * rng.uniform(0.3, 1.5, count) * np.array([np.cos(angles), np.sin(angles)])).T
+    lines, contrast = np.stack([starts, ends], 1).astype(np.int32), rng.uniform(0.15, 0.6)
+    for group in np.array_split(lines, 24):
+        shade = (color + 8) * np.exp(rng.normal(0, contrast) + rng.normal(0, 0.06, 3))
+        cv2.polylines(leaves, list(group), False, shade.tolist(), max(1, int(size / stretch)))
+    return np.asarray(_blur(leaves, 0.6) * np.exp(0.35 * smooth_noise(rng, SIDE, 6, 40))[..., None], np.float32)
+
+
+def _draw_streak(rng: np.random.Generator) -> Values:
+    """Return a kernel of motion blur."""
+    kernel, reach, angle = np.zeros((21, 21), np.uint8), np.exp(rng.uniform(0.5, 2.3)), rng.uniform(0, np.pi)
+    offset = np.rint(reach * np.array([np.cos(angle), np.sin(angle)])).astype(int)
+    cv2.line(kernel, (10 - offset).tolist(), (10 + offset).tolist(), 255, 1, cv2.LINE_AA)
+    return np.asarray(kernel / kernel.sum(), np.float32)
+
+
+def _record(rng: np.random.Generator, light: Values) -> Image:
+    """Return an image as a camera stores it: sharpened, noisy and compressed."""
+    if rng.random() < 0.3:
+        light = light + rng.uniform(0, 0.9) * (light - _blur(light, rng.uniform(0.8, 2)))
+    noise = rng.standard_normal((SIDE, SIDE, 1), np.float32) * 4 * rng.random() ** 2
+    return compress_jpeg(np.clip(light + noise + 0.5, 0, 255).astype(np.uint8), int(rng.integers(45, 98)))
+
+
+def _blur(values: cv2.typing.MatLike, sigma: float) -> Values:
+    return np.asarray(cv2.GaussianBlur(np.asarray(values, np.float32), (0, 0), sigma), np.float32)

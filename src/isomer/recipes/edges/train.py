@@ -1,0 +1,163 @@
+"""Trains the edge network.
+
+    python -m isomer.recipes.edges.train edges.safetensors --images FOLDER ... --textures FILE ...
+
+Folders of images have `images` and `masks`; textures are images or videos. A run that was stopped goes on from
+`edges.state` and the scenes in `edges.scenes`, also with more steps. At the end `edges.onnx`, the file for the package,
+is written beside the weights. It needs the extras `train` and `export`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from pathlib import Path
+
+import numpy as np
+import torch
+import torch.nn.functional as F
+from safetensors.torch import load_file, save_file
+from torch import Tensor
+
+from isomer.datasets.masks import read_image_mask
+from isomer.files import atomic_path
+from isomer.media import open_frames
+from isomer.media.images.files import is_still_image, read_image
+from isomer.networks.edges import LUMA, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.process_settings import keep_freed_memory
+from isomer.recipes.arguments import create_parser, list_images, run_recipe
+from isomer.recipes.edges.network import EdgeNetwork
+from isomer.recipes.edges.samples import draw_sample, find_outline
+from isomer.recipes.edges.scenes import SceneMaker
+from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
+from isomer.synthetic.scene import Image
+from isomer.training.ema import MovingAverage
+
+_BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
+_RATE = 4e-3
+_DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
+_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.7 MB
+_TEXTURE_INTERVAL = 8  # frames between the textures of a video
+_SAVE_EVERY = 500  # steps
+
+
+class ScenePool:
+    """The scenes of a training, which are drawn once and stored in a folder."""
+
+    def __init__(self, maker: SceneMaker, folder: Path) -> None:
+        folder.mkdir(exist_ok=True)
+        self._maker, self._folder, self._count = maker, folder, 0
+        self._scenes: list[tuple[Image, Image]] = []
+
+    def draw_batch(self, step: int) -> tuple[Tensor, Tensor]:
+        """Return the tiles of a step and their targets; see `draw_sample`."""
+        while self._count < min(_FIRST_SCENES + step // _STEPS_PER_SCENE, _MAX_SCENES):
+            path = self._folder / f"{self._count:05d}.npy"
+            if not path.exists():
+                with atomic_path(path) as temporary:
+                    np.save(temporary, self._maker(np.random.default_rng([0, self._count])))
+            scene = np.load(path)
+            if len(outline := find_outline(scene)):
+                self._scenes.append((scene, outline))
+            self._count += 1
+        rng = np.random.default_rng([1, step])
+        chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
+        tiles, targets = zip(*(draw_sample(rng, *self._scenes[index]) for index in chosen), strict=True)
+        return torch.from_numpy(np.stack(tiles)), torch.from_numpy(np.stack(targets))
+
+
+def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> EdgeNetwork:
+    """Train and return the moving average of the network, which is written with the state of the training."""
+    # The fastest layout for convolutions; PyTorch's stub lacks the argument.
+    network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+    optimizer = torch.optim.AdamW(network.parameters(), betas=(0.9, 0.98), weight_decay=0.02, fused=True)
+    average, start, state = MovingAverage(network, 0.998), 0, weights.with_suffix(".state")
+    parts: tuple[torch.nn.Module | torch.optim.Optimizer, ...] = network, average.model, optimizer
+    if state.exists():
+        start, *stored = torch.load(state, weights_only=True)
+        for part, values in zip(parts, stored, strict=True):
+            part.load_state_dict(values)
+    losses, fine = [], torch.empty(0, TILE, TILE, 4, dtype=torch.uint8)
+    fine_truth = torch.empty(0, 1, TILE, TILE)
+    for step in range(start + 1, steps + 1):
+        optimizer.param_groups[0]["lr"] = _RATE * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
+        tiles, targets = pool.draw_batch(step)
+        # The second pass of the step before shares the batch, so that both have the same batch statistics.
+        outputs = network(torch.cat([tiles, fine]))
+        alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
+        loss = (compute_errors(alpha, truth).sum() + compute_errors(outputs[_BATCH:, :1], fine_truth).sum()) / _BATCH
+        optimizer.zero_grad()
+        loss.backward()  # type: ignore[no-untyped-call]
+        torch.nn.utils.clip_grad_norm_(network.parameters(), 1.0)
+        optimizer.step()
+        average.update(network, step)
+        losses.append(loss.item())
+        middle = slice(TILE // 2, -TILE // 2)
+        fine, fine_truth = targets[:_FINE, middle, middle].clone(), truth[:_FINE, :, middle, middle]
+        fine[..., 3] = (255 * alpha.detach()[:_FINE, 0, middle, middle].clamp(0, 1)).round()
+        if step % _SAVE_EVERY == 0 or step == steps:
+            print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
+            with atomic_path(state) as temporary:
+                torch.save([step, *(part.state_dict() for part in parts)], temporary)
+            with atomic_path(weights) as temporary:
+                save_file({name: value.contiguous() for name, value in average.model.state_dict().items()}, temporary)
+    return average.model
+
+
+def enlarge(outputs: Tensor, targets: Tensor) -> Tensor:
+    """Return alpha at the size of the targets, [B, 1, 2 TILE, 2 TILE]: it follows the detail of their luma."""
+    luma = (targets[..., :3].float() @ (torch.tensor(LUMA) / 255))[:, None]
+    detail = luma - F.interpolate(F.avg_pool2d(luma, 2), scale_factor=2, mode="bilinear")
+    alpha, slope = F.interpolate(outputs.contiguous(), scale_factor=2, mode="bilinear").split(1, 1)
+    enlarged: Tensor = alpha + SLOPE_UNIT * slope * detail
+    return enlarged
+
+
+def compute_errors(alpha: Tensor, truth: Tensor) -> Tensor:
+    """Return the error of each alpha [B, 1, n, n] before clipping, and of its gradient, as [B]."""
+    # Beyond 0 and 1 it is right where the truth is pure, and costs less where not: so hard edges can be steep.
+    clipped = alpha.clamp(0, 1)
+    excess = (alpha - clipped) * ~(((alpha < 0) & (truth < 0.01)) | ((alpha > 1) & (truth > 0.99)))
+    error = clipped - truth
+    weights = F.interpolate(torch.from_numpy(TILE_WEIGHTS)[None, None], size=alpha.shape[2:])
+    total = ((error.abs() + error.square() + 0.5 * excess.abs()) * weights).sum((1, 2, 3))
+    total = total + 0.5 * (error.diff(dim=2).abs() * weights[:, :, 1:]).sum((1, 2, 3))
+    total = total + 0.5 * (error.diff(dim=3).abs() * weights[..., 1:]).sum((1, 2, 3))
+    return total / weights.sum()
+
+
+def export_edges(network: EdgeNetwork, path: Path) -> None:
+    """Write the network as ONNX with float16 weights."""
+    tiles = {"tiles": torch.zeros(2, TILE, TILE, 4, dtype=torch.uint8)}
+    model = export_onnx(network.eval(), tiles, ({0: torch.export.Dim("count")},), "alpha").model_proto
+    store_as_float16(model)
+    write_onnx(model, path)
+
+
+def _read_textures(path: Path) -> Iterator[Image]:
+    if path.is_file() and is_still_image(path):
+        yield read_image(path)
+    else:
+        yield from (frame.image for frame in islice(open_frames(path), 0, None, _TEXTURE_INTERVAL))
+
+
+def main() -> None:
+    """Train and convert."""
+    parser = create_parser(__doc__, steps=40_000, has_videos=False)
+    parser.add_argument("weights", type=Path, help="output file, .safetensors")
+    parser.add_argument("--textures", type=Path, nargs="*", default=[], help="images and videos for the backgrounds")
+    parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/edges.safetensors")
+    arguments = parser.parse_args()
+    objects = [(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
+    textures = [texture for path in arguments.textures for texture in _read_textures(path)]
+    keep_freed_memory()
+    torch.manual_seed(0)
+    network = EdgeNetwork()
+    if arguments.init:
+        network.load_state_dict(load_file(arguments.init))
+    pool = ScenePool(SceneMaker(objects, textures), arguments.weights.with_suffix(".scenes"))
+    export_edges(train(network, pool, arguments.steps, arguments.weights), arguments.weights.with_suffix(".onnx"))
+
+
+if __name__ == "__main__":
+    run_recipe(main)
