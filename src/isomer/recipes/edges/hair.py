@@ -60,14 +60,20 @@ def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[V
     if not len(rim):
         return colors, alpha
     contrast, density = rng.uniform(0.15, 0.7), np.exp(rng.uniform(-1.2, 1.2))
-    # From the dense coat to single hairs that stand out.
-    layers = (inner, 2.0, 0.8, clump), (rim, 2.5 * density, 1.0, clump), (rim, 0.25 * density * rng.random(), 1.3, 1.0)
-    for roots, amount, scale, strands in layers:
+    fineness = rng.uniform(0.15, 0.5)  # a hair is thinner than a pixel, so most outer hair is a haze
+    # From the dense coat to single hairs that stand out: roots, amount, length, strands per clump, opacity.
+    layers = (
+        (inner, 2.0, 0.7, clump, 1.0),
+        (rim, 2.5 * density, 0.9, clump, rng.uniform(0.4, 1)),
+        (rim, 6 * density * rng.random(), 1.1, min(clump, 4), fineness),
+        (rim, 0.3 * density * rng.random(), 1.4, 1.0, 2 * fineness),
+    )
+    for roots, amount, scale, strands, strength in layers:
         count = min(int(amount * len(roots) / (length * strands)), 3000 // int(strands)) + 1
         starts = roots[rng.integers(len(roots), size=count)]
-        angles = direction[tuple(starts.T)] + rng.normal(0, 0.3 if strands == 1 else 0.1, count)
+        angles = direction[tuple(starts.T)] + rng.normal(0, 0.25 if strands < 5 else 0.1, count)
         opacity, shade = _draw_strands(rng, _grow(rng, starts, angles, scale * length, curl, int(strands)), side)
-        opacity *= np.float32(rng.uniform(0.5 if strands == 1 else 0.8, 1))
+        opacity *= np.float32(strength)
         alpha = opacity + (1 - opacity) * alpha
         gain = np.exp(contrast * (shade + rng.uniform(-0.2, 0.5) * (1 - depth))) - 1  # light catches the outer hair
         colors = colors + (opacity / (alpha + 1e-4) * gain)[..., None] * (colors + 20)

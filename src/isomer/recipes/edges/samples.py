@@ -51,7 +51,7 @@ def _draw_recoloring(rng: np.random.Generator) -> Values:
 def _simulate_map(rng: np.random.Generator, alpha: Values) -> Values:
     """Return a map that lacks detail, is out of place, bulges or caves in, and may have a hole or a speck."""
     smooth = cv2.GaussianBlur(alpha, (0, 0), np.exp(rng.uniform(-0.7, 1.4)))
-    mask = (smooth > rng.uniform(0.3, 0.6)).view(np.uint8)
+    mask = (smooth > rng.uniform(0.12, 0.6)).view(np.uint8)
     inside, outside = (cv2.distanceTransform(side, cv2.DIST_L2, 3).clip(0, TILE) for side in (mask, 1 - mask))
     error = 5 * rng.random() ** 2
     depth = inside - outside + error * (smooth_noise(rng, TILE, 2, 6) + rng.normal(0.2, 0.5))

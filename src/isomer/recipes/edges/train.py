@@ -152,6 +152,7 @@ def main() -> None:
     textures = [texture for path in arguments.textures for texture in _read_textures(path)]
     keep_freed_memory()
     torch.manual_seed(0)
+    torch.set_flush_denormal(True)  # softmax yields such numbers, and processors are slow with them
     network = EdgeNetwork()
     if arguments.init:
         network.load_state_dict(load_file(arguments.init))
