@@ -8,10 +8,12 @@ import numpy as np
 import pytest
 
 from isomer.media import open_frames
+from isomer.networks.appearance import create_inputs
 from isomer.networks.sam2 import PointKind, Sam2
 from isomer.objects.detail import DetailRefiner
 from isomer.runtime import Runtime
 from isomer.segment.appearance_features import load_appearance_network
+from isomer.weights import NETWORKS
 
 IMAGE = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4"))).image
 
@@ -47,3 +49,19 @@ def test_integers_agree_with_floating_point(run, backend: str) -> None:
     expected, actual = run(Runtime("openvino", precision="float")), run(Runtime(backend, precision="int8"))
     for first, second in zip(expected, actual, strict=True):
         assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
+
+
+def test_convolutions_compute_the_products_of_the_matrices() -> None:
+    """Both forms are tested on any processor, whichever it runs."""
+    pytest.importorskip("openvino")
+    from isomer.runtime.integer_matrices import to_convolutions
+    from isomer.runtime.openvino_core import core, to_float
+
+    path, inputs = NETWORKS["appearance"].locate(".onnx"), create_inputs(IMAGE, np.full_like(IMAGE, 255), 112)
+    converted = to_convolutions(core().read_model(path))
+    assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 4 * 12
+    expected, actual = (
+        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0][..., 4:]
+        for model in (to_float(core().read_model(path)), converted)
+    )
+    assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99

@@ -121,6 +121,7 @@ def _note_missing_device(device: str) -> None:
 def _load_in_openvino(
     path: Path | bytes, device: str, threads: int | None, is_static: bool, is_half: bool, is_int8: bool
 ) -> NetworkFunction:
+    from isomer.runtime.integer_matrices import adapt_to_processor
     from isomer.runtime.openvino_core import compile_model, core, ov, to_float
 
     settings: dict[str, object] = {}
@@ -141,7 +142,11 @@ def _load_in_openvino(
     @lru_cache(maxsize=4)
     def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
         def read() -> ov.Model:
-            network = core().read_model(path) if is_int8 else to_float(core().read_model(path))
+            network = core().read_model(path)
+            if not is_int8:
+                network = to_float(network)
+            elif isinstance(path, Path) and path.suffix == ".onnx":
+                network = adapt_to_processor(network)
             if shapes:
                 network.reshape({name: ov.PartialShape(list(shape)) for name, shape in shapes.items()})
             return network

@@ -31,7 +31,7 @@ def hide_packages(*packages: str) -> Iterator[None]:
 with hide_packages("openvino_telemetry", "openvino.tools.ovc"):
     import openvino as ov
 
-__all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov", "to_float"]
+__all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov", "skip_rounding", "to_float"]
 
 _COMPILED = "network.blob"
 
@@ -91,15 +91,20 @@ def fold_constants(model: ov.Model) -> ov.Model:
 
 def to_float(model: ov.Model) -> ov.Model:
     """Make a model compute in floating point, also one of ONNX that rounds its activations to 8 bits."""
-
-    def bypass(node: ov.Node, value: ov.Output) -> None:
-        if node.get_type_name() == "Multiply":  # by the scale, the last step of DequantizeLinear
-            node.output(0).replace(value)
-            return
-        for target in node.output(0).get_target_inputs():
-            bypass(target.get_node(), value)
-
     for node in model.get_ordered_ops():
         if node.get_type_name() == "FakeQuantize":
-            bypass(node, node.input_value(0))
+            skip_rounding(node)
     return fold_constants(model)
+
+
+def skip_rounding(rounding: ov.Node) -> None:
+    """Pass on the input of a QuantizeLinear of ONNX in place of the result of its DequantizeLinear."""
+
+    def bypass(node: ov.Node) -> None:
+        if node.get_type_name() == "Multiply":  # by the scale, the last step of DequantizeLinear
+            node.output(0).replace(rounding.input_value(0))
+            return
+        for target in node.output(0).get_target_inputs():
+            bypass(target.get_node())
+
+    bypass(rounding)
