@@ -107,4 +107,4 @@ def _draw_strands(rng: np.random.Generator, clumps: NDArray[np.float64], side: i
         np.asarray(cv2.resize(plane, (side, side), interpolation=cv2.INTER_AREA), np.float32) / 255
         for plane in (cv2.compare(canvas, np.zeros_like(canvas), cv2.CMP_GT), canvas)
     )
-    return covered, np.asarray(2 * total / (covered + 1e-4) - 1, np.float32)
+    return np.asarray(covered, np.float32), np.asarray(2 * total / (covered + 1e-4) - 1, np.float32)

@@ -71,14 +71,14 @@ class EdgeNetwork(nn.Module):
         # Minus half the squared distance, up to what is the same for all keys.
         weights = self.vote_weight(x8).flatten(2) - 0.5 * keys.square().sum(1, keepdim=True)
         logits = embedding.flatten(2).mT @ keys + weights + self.get_buffer("nearness")
-        return (logits.softmax(2) @ votes.mT).reshape(-1, TILE // 4, TILE // 4, _EMBEDDING).permute(0, 3, 1, 2)
+        return torch.bmm(logits.softmax(2), votes.mT).reshape(-1, TILE // 4, TILE // 4, _EMBEDDING).permute(0, 3, 1, 2)
 
     def _fit_line(self, x4: Tensor, small: Tensor) -> Tensor:
         """Return alpha - 0.5 as a function of color: slopes of RGB, offset, and the slope by luma, [B, 8, ...]."""
-        colors, rough = small.flatten(2).split([3, 1], 1)
+        colors, rough = torch.split(small.flatten(2), [3, 1], 1)
         weights = torch.sigmoid(self.purity(x4).flatten(2) + 8 * torch.cat([rough, -rough], 1) - 4) + 1e-5
         sums = torch.cat([weights[:, :1] * colors, weights[:, 1:] * colors, weights], 1) @ self.get_buffer("spread")
-        front, back, front_weight, back_weight = sums.split([3, 3, 1, 1], 1)
+        front, back, front_weight, back_weight = torch.split(sums, [3, 3, 1, 1], 1)
         front, back = front / front_weight, back / back_weight
         difference = front - back
         direction = difference / (difference.square().sum(1, keepdim=True) + _NOISE)
@@ -128,5 +128,5 @@ def _double(x: Tensor) -> Tensor:
 
 def _distances(first: int, second: int) -> Tensor:
     """Return the distances in pixels between the cells of two grids over a tile, [first², second²]."""
-    centers = [(torch.arange(cells) + 0.5) * TILE / cells for cells in (first, second)]
-    return torch.cdist(*(torch.cartesian_prod(axis, axis) for axis in centers))
+    one, other = ((torch.arange(cells) + 0.5) * TILE / cells for cells in (first, second))
+    return torch.cdist(torch.cartesian_prod(one, one), torch.cartesian_prod(other, other))

@@ -16,16 +16,19 @@ _OFF_CENTER = 10  # standard deviation of the distance from the outline to the c
 
 
 def find_outline(scene: Image) -> Image:
-    """Return some points (y, x) on the true outline of a scene, divided by 2, uint8 [n, 2]."""
-    mask = (scene[::2, ::2, 3] > 127).view(np.uint8)
-    return np.argwhere(mask > cv2.erode(mask, np.ones((3, 3), np.uint8)))[::4].astype(np.uint8)
+    """Return some points (y, x) of a scene, divided by 2, uint8 [n, 2]: on its true outline, and in its soft pixels."""
+    alpha = scene[::2, ::2, 3]
+    mask = (alpha > 127).view(np.uint8)
+    is_soft = cv2.blur(((alpha > 12) & (alpha < 243)).astype(np.float32), (7, 7)) > 0.6
+    points = np.argwhere(mask > cv2.erode(mask, np.ones((3, 3), np.uint8)))[::4], np.argwhere(is_soft)[::10]
+    return np.concatenate(points).astype(np.uint8)
 
 
 def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image]:
     """Return a tile, uint8 [TILE, TILE, 4], and the same place at twice the size with true alpha as fourth channel."""
     center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
     top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
-    crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], rng.integers(4))[:: rng.choice((-1, 1))]
+    crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], int(rng.integers(4)))[:: rng.choice((-1, 1))]
     large, streamed = np.ascontiguousarray(crop[..., :4]), np.ascontiguousarray(crop[..., 4])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)

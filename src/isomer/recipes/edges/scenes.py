@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import TypeVar
 
 import cv2
 import numpy as np
@@ -16,6 +17,8 @@ from isomer.synthetic.scene import Image
 from isomer.training.augmentation import compress_jpeg, warp_image
 from isomer.training.simulated_motion import smooth_noise
 
+_Item = TypeVar("_Item")
+
 SIDE = 384
 """Side of a scene in pixels."""
 
@@ -23,6 +26,7 @@ _PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, 
 _CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
 _HAIRY = 0.6  # fraction with hair
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
+_PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
 _MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
 
 
@@ -83,6 +87,8 @@ class SceneMaker:
         if rng.random() < _CLUTTERED:
             clutter = np.roll(_draw_shape(rng), rng.integers(SIDE, size=2).tolist(), (0, 1))[..., None]
             background = background + clutter * (self._draw_surface(rng) - background)
+        if rng.random() < _PLAIN:
+            background = background + rng.uniform(0.7, 1) * (_blur(background, 25) - background)
         if rng.random() < 0.25:  # dark hair before dark trees
             gain = (object_color + 10) / (background.mean((0, 1)) + 10)
             background = background * gain ** np.float32(rng.uniform(0.4, 1))
@@ -101,18 +107,15 @@ class SceneMaker:
 
     def _crop_texture(self, rng: np.random.Generator) -> Values:
         is_object = rng.random() < 0.4 or not self._textures
-        image = self._objects[rng.integers(len(self._objects))][0] if is_object else self._pick_texture(rng)
+        image = _pick(rng, self._objects)[0] if is_object else _pick(rng, self._textures)
         center = tuple(rng.uniform(0.2, 0.8, 2) * image.shape[1::-1])
         angle = rng.uniform(0, 2 * np.pi) if rng.random() < 0.5 else 0
         matrix = similarity(angle, np.exp(rng.uniform(-0.2, 0.9)), center, (SIDE / 2, SIDE / 2))
         crop = cv2.warpAffine(image, matrix[:2], (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REFLECT)
         return np.asarray(crop * np.exp(rng.normal(0, 0.2) + rng.normal(0, 0.06, 3)).astype(np.float32), np.float32)
 
-    def _pick_texture(self, rng: np.random.Generator) -> Image:
-        return self._textures[rng.integers(len(self._textures))]
-
     def _photograph(self, rng: np.random.Generator, zoom: float) -> tuple[Values, Values]:
-        image, mask = self._objects[rng.integers(len(self._objects))]
+        image, mask = _pick(rng, self._objects)
         center = image.shape[1] / 2, image.shape[0] * (0.5 - rng.uniform(0, 0.4) * (1 - 1 / zoom))
         matrix = similarity(rng.normal(0, 0.2), zoom, center, (SIDE / 2, SIDE / 2))[:2]
         colors = cv2.warpAffine(image, matrix, (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE)
@@ -130,8 +133,12 @@ class SceneMaker:
             moved = move(np.dstack([image, probability_to_uint8(alpha)]), *time * motions[0])
             return np.where(moved[..., 3:] > 127, moved[..., :3], move(background, *time * motions[1]))
 
-        stream = self._streams[rng.integers(len(self._streams))]
+        stream = _pick(rng, self._streams)
         return list(stream([frame_at(-1), image, frame_at(1)]))[1].probability
+
+
+def _pick(rng: np.random.Generator, items: Sequence[_Item]) -> _Item:
+    return items[int(rng.integers(len(items)))]
 
 
 def _draw_shape(rng: np.random.Generator) -> Values:

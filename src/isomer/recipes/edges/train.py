@@ -35,8 +35,10 @@ from isomer.training.ema import MovingAverage
 
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
 _RATE = 4e-3
+_TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
 _FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.7 MB
+_POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
 _TEXTURE_INTERVAL = 8  # frames between the textures of a video
 _SAVE_EVERY = 500  # steps
 
@@ -57,8 +59,8 @@ class ScenePool:
                 with atomic_path(path) as temporary:
                     np.save(temporary, self._maker(np.random.default_rng([0, self._count])))
             scene = np.load(path)
-            if len(outline := find_outline(scene)):
-                self._scenes.append((scene, outline))
+            outline = find_outline(scene)
+            self._scenes += [(scene, outline)] * min(-(-len(outline) // _POINTS), 3)
             self._count += 1
         rng = np.random.default_rng([1, step])
         chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
@@ -85,7 +87,8 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         # The second pass of the step before shares the batch, so that both have the same batch statistics.
         outputs = network(torch.cat([tiles, fine]))
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
-        loss = (compute_errors(alpha, truth).sum() + compute_errors(outputs[_BATCH:, :1], fine_truth).sum()) / _BATCH
+        errors = torch.cat([compute_errors(alpha, truth), compute_errors(outputs[_BATCH:, :1], fine_truth)])
+        loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
         loss.backward()  # type: ignore[no-untyped-call]
         torch.nn.utils.clip_grad_norm_(network.parameters(), 1.0)
@@ -108,7 +111,7 @@ def enlarge(outputs: Tensor, targets: Tensor) -> Tensor:
     """Return alpha at the size of the targets, [B, 1, 2 TILE, 2 TILE]: it follows the detail of their luma."""
     luma = (targets[..., :3].float() @ (torch.tensor(LUMA) / 255))[:, None]
     detail = luma - F.interpolate(F.avg_pool2d(luma, 2), scale_factor=2, mode="bilinear")
-    alpha, slope = F.interpolate(outputs.contiguous(), scale_factor=2, mode="bilinear").split(1, 1)
+    alpha, slope = F.interpolate(outputs.contiguous(), scale_factor=2, mode="bilinear").chunk(2, 1)
     enlarged: Tensor = alpha + SLOPE_UNIT * slope * detail
     return enlarged
 
@@ -120,7 +123,8 @@ def compute_errors(alpha: Tensor, truth: Tensor) -> Tensor:
     excess = (alpha - clipped) * ~(((alpha < 0) & (truth < 0.01)) | ((alpha > 1) & (truth > 0.99)))
     error = clipped - truth
     weights = F.interpolate(torch.from_numpy(TILE_WEIGHTS)[None, None], size=alpha.shape[2:])
-    total = ((error.abs() + error.square() + 0.5 * excess.abs()) * weights).sum((1, 2, 3))
+    is_soft = (truth > 0.03) & (truth < 0.97)  # these count twice, or the rare hair would lose against the plain sides
+    total = ((error.abs() + error.square() + 0.5 * excess.abs()) * (1 + is_soft) * weights).sum((1, 2, 3))
     total = total + 0.5 * (error.diff(dim=2).abs() * weights[:, :, 1:]).sum((1, 2, 3))
     total = total + 0.5 * (error.diff(dim=3).abs() * weights[..., 1:]).sum((1, 2, 3))
     return total / weights.sum()
