@@ -1,163 +1,158 @@
-"""Accuracy and time of `--edges`, on rendered scenes with known alpha and on datasets in the DAVIS layout.
+"""Errors of alpha on clips whose alpha is known, through the command and beside a peer; and enlarged edges.
 
-    python benchmarks/edges.py [--dataset DATASET ...] [--scenes 6] [--mattes FOLDER]
+    python benchmarks/edges.py FOLDER [--run OPTIONS ...] [--peer MODEL.onnx] [--sheet edges.png] [--mattes FOLDER]
 
-The scenes come from `edge_scene.py`. *SAD* is the sum of the absolute errors of alpha in a frame, in thousands, within
-10 pixels of a partly transparent pixel. *Color* is the mean color error of the partly transparent pixels in the cutout,
-from 0 to 255 and weighted by their true alpha. *Crowd* has other creatures behind the object, but the probability maps
-of the scene without them, because the network would segment some of the crowd. J and F follow the official protocol.
-Times are for one thread. `--mattes` takes photographs in `images` with their true `alpha`; there the probability map is
-the blurred mask, so that only the edges are measured.
+The folder has each clip as `NAME.mp4` and its alpha as `NAME.alpha.mkv`; `alpha_clips.py` composes such clips. Each
+`--run` gives the options of one row, such as `--run="--edges matte"`. The measures are in percent:
+
+* *edge* is the mean error of alpha within 8 pixels of the true outline,
+* *flicker* the same of its change from frame to frame,
+* *flawed* the share of frames with a wrong spot, such as a hole, that holds a disk of a 60th of the frame's height.
+
+The peer is RobustVideoMatting, which finds only people: `rvm_mobilenetv3_fp32.onnx` of its authors (GPL-3.0).
+`--mattes` takes photographs in `images` with their true `alpha`, and prints the sum of the absolute errors in
+thousands. Their map is the blurred true mask, so that only the edges are measured.
 """
 
 from __future__ import annotations
 
 import argparse
-import time
-from collections.abc import Sequence
-from dataclasses import replace
+import shlex
+import sys
+import tempfile
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from pathlib import Path
 
+import av
 import cv2
 import numpy as np
-from edge_scene import KINDS, Exposure, draw_edge_scene
 from numpy.typing import NDArray
 
-from isomer import Segmenter
-from isomer.datasets.layouts import find_frame_folders, find_mask_files
-from isomer.flow import Flow
-from isomer.flow.backward import BackwardFlow
-from isomer.media import RenderOptions, SegmentedFrame, open_frames
+from isomer.cli.main import main as run_command
+from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
-from isomer.media.writing import rendering
-from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.options import EDGES
-from isomer.segment.edges.stream import refine_edges
+from isomer.segment.edges import EdgeRefiner
 
-_CROWD = 50
-"""Number of creatures behind the object."""
-_NEAR = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (21, 21))
+Image = NDArray[np.uint8]
+Method = Callable[[Path], Iterator[Image]]
+"""Function from a clip to its cutouts, RGBA."""
 
-
-def add_flow(results: Sequence[SegmentedFrame]) -> list[tuple[SegmentedFrame, Flow | None]]:
-    """Return the frames of one shot, each with its flow to the previous frame."""
-    backward_flow = BackwardFlow()
-    return [(result, backward_flow(result, starts_shot=index == 0)) for index, result in enumerate(results)]
-
-
-def score_scene(exposures: Sequence[Exposure], results: Sequence[SegmentedFrame]) -> list[float]:
-    """Return the SAD and the color error of the mattes of a scene, as means over its frames."""
-    sums, colors = [], []
-    for (_, truth, true_colors), result in zip(exposures, results, strict=True):
-        is_mixed = (truth > 0.02) & (truth < 0.98)
-        region = cv2.dilate(is_mixed.view(np.uint8), _NEAR) > 0
-        cutout = rendering.render_cutout(result, RenderOptions())
-        alpha = (cutout[..., 3] / np.float32(255)).astype(np.float32)
-        sums.append(np.abs(alpha - truth)[region].sum(dtype=np.float64) / 1000)
-        colors.append(color_error(cutout[..., :3], true_colors, truth, is_mixed))
-    return [float(np.mean(sums)), float(np.mean(colors))]
+_NEAR = 8  # pixels from the true outline
+_SPOTS = 60  # a spot is wrong if it holds a disk of the frame's height divided by this
+_PEER_SIDE = 512  # longer side at which the peer runs, as its authors recommend
+_CLOSE_UP, _ZOOM = 200, 2  # side of a close-up in pixels of the clip, and its enlargement
 
 
-def color_error(
-    image: NDArray[np.uint8], truth: NDArray[np.float32], alpha: NDArray[np.float32], region: NDArray[np.bool_]
-) -> float:
-    """Return the mean absolute error of the colors [H, W, 3] in a region, weighted by alpha."""
-    errors = np.abs(image[region] - truth[region]).mean(1)
-    return float((errors * alpha[region]).sum() / alpha[region].sum())
+def run_isomer(options: str, clip: Path) -> Iterator[Image]:
+    """Yield the cutouts of the command."""
+    with tempfile.TemporaryDirectory() as folder:
+        out = Path(folder, "cutouts")
+        if code := run_command(
+            ["segment", str(clip), "-q", "--format", "cutouts", "-o", str(out), *shlex.split(options)]
+        ):
+            sys.exit(code)
+        for path in sorted(out.glob("*.png")):
+            yield cv2.cvtColor(cv2.imread(str(path), cv2.IMREAD_UNCHANGED), cv2.COLOR_BGRA2RGBA)
+
+
+def run_peer(model: Path, clip: Path) -> Iterator[Image]:
+    """Yield the cutouts of RobustVideoMatting."""
+    from isomer.runtime.onnx_core import open_session
+
+    session, state = open_session(model, "cpu", None), [np.zeros((1, 1, 1, 1), np.float32)] * 4
+    for frame in open_frames(clip):
+        inputs = {f"r{number}i": values for number, values in enumerate(state, 1)} | {
+            "src": frame.image.transpose(2, 0, 1)[None] / np.float32(255),
+            "downsample_ratio": np.array([min(_PEER_SIDE / max(frame.size), 1)], np.float32),
+        }
+        colors, alpha, *state = session.run(None, inputs)
+        yield np.rint(255 * np.concatenate([colors[0], alpha[0]]).transpose(1, 2, 0)).astype(np.uint8)
+
+
+def read_truth(clip: Path) -> list[Image]:
+    """Return the true alpha of each frame."""
+    with av.open(str(clip.with_suffix(".alpha.mkv"))) as container:
+        return [frame.to_ndarray(format="gray") for frame in container.decode(video=0)]
+
+
+def score(alphas: Iterable[Image], truths: Iterable[Image]) -> NDArray[np.float64]:
+    """Return edge, flicker and flawed of a clip, in percent."""
+    rows, before = [], None
+    for alpha, truth in zip(alphas, truths, strict=True):
+        error = (alpha.astype(np.float32) - truth) / 255
+        is_near = cv2.morphologyEx((truth > 127).view(np.uint8), cv2.MORPH_GRADIENT, _disk(2 * _NEAR + 1)) > 0
+        spots = cv2.erode((np.abs(error) > 0.5).view(np.uint8), _disk(max(len(truth) // _SPOTS, 1)), borderValue=0)
+        flicker = np.nan if before is None else np.abs(error - before)[is_near].mean()
+        rows.append((np.abs(error)[is_near].mean(), flicker, spots.any()))
+        before = error
+    return 100 * np.nanmean(rows, 0)
+
+
+def _disk(diameter: int) -> Image:
+    return cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (diameter, diameter))
+
+
+def enlarge_edge(cutout: Image, truth: Image) -> Image:
+    """Return the part of a cutout with the most soft pixels in truth, over black above and over white below."""
+    side = min(_CLOSE_UP, *truth.shape)
+    softness = cv2.blur(np.minimum(truth, 255 - truth).astype(np.float32), (side, side))
+    center = np.unravel_index(softness.argmax(), truth.shape)
+    top, left = np.clip(np.subtract(center, side // 2), 0, np.subtract(truth.shape, side))
+    part = cutout[top : top + side, left : left + side]
+    alpha = part[..., 3:] / 255
+    both = np.vstack([alpha * part[..., :3] + (1 - alpha) * gray for gray in (0, 255)])
+    return cv2.resize(both.round().astype(np.uint8), (_ZOOM * _CLOSE_UP, 2 * _ZOOM * _CLOSE_UP))
+
+
+def score_clips(clips: list[Path], methods: dict[str, Method], sheet: Path | None) -> None:
+    """Print a row for each method and clip; the sheet has a column for each method."""
+    print("| | clip | edge | flicker | flawed |\n| --- | --- | --- | --- | --- |")
+    columns = []
+    for name, method in methods.items():
+        rows, close_ups = {}, []
+        for clip in clips:
+            cutouts, truths = list(method(clip)), read_truth(clip)
+            rows[clip.stem] = score((cutout[..., 3] for cutout in cutouts), truths)
+            close_ups.append(enlarge_edge(cutouts[len(truths) // 2], truths[len(truths) // 2]))
+        for clip_name, (edge, flicker, flawed) in (rows | {"**mean**": np.mean(list(rows.values()), 0)}).items():
+            print(f"| {name} | {clip_name} | {edge:.1f} | {flicker:.1f} | {flawed:.0f} |", flush=True)
+        columns.append(cv2.putText(np.vstack(close_ups), name, (6, 22), cv2.FONT_HERSHEY_PLAIN, 1.4, (255, 255, 0)))
+    if sheet:
+        cv2.imwrite(str(sheet), cv2.cvtColor(np.hstack(columns), cv2.COLOR_RGB2BGR))
+
+
+def score_photographs(folder: Path) -> None:
+    """Print the errors on photographs with true alpha."""
+    print("\n| edges | photographs |\n| --- | --- |")
+    for edges in EDGES:
+        refine, sums = EdgeRefiner(edges), []
+        for path in sorted((folder / "images").iterdir()):
+            truth = read_gray(folder / "alpha" / f"{path.stem}.png")
+            values = cv2.GaussianBlur((truth > 127) * np.uint8(255), (0, 0), max(truth.shape) / 250)
+            alpha = refine(Frame(0, read_image(path), 0, path.stem), values).alpha_values()
+            sums.append(cv2.norm(alpha, truth, cv2.NORM_L1) / 255 / 1000)
+        print(f"| {edges} | {np.mean(sums):.2f} |")
 
 
 def main() -> None:
     """Measure and print the tables."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--dataset", type=Path, nargs="+", default=(), help="datasets in the DAVIS layout")
+    parser.add_argument("folder", type=Path, help="clips with their true alpha")
+    parser.add_argument("--run", action="append", metavar="OPTIONS", help="options of a row (default: none, and matte)")
+    parser.add_argument("--peer", type=Path, metavar="MODEL", help="ONNX file of RobustVideoMatting")
+    parser.add_argument("--sheet", type=Path, help="image file for the enlarged edges")
     parser.add_argument("--mattes", type=Path, help="folder of photographs with true alpha")
-    parser.add_argument("--scenes", type=int, default=6, help="number of rendered scenes")
-    parser.add_argument("--frames", type=int, default=16, help="frames per scene")
-    parser.add_argument("--every", type=int, default=1, help="compute J and F for every N-th frame")
     arguments = parser.parse_args()
-    cv2.setNumThreads(1)
-    segmenter = Segmenter(ahead=0, edges="map")
-
-    if arguments.scenes:
-        score_mattes(segmenter, arguments.scenes, arguments.frames)
+    clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.with_suffix(".alpha.mkv").exists()]
+    if not clips:
+        parser.error(f"{arguments.folder}: no such clips; give a folder with NAME.mp4 and NAME.alpha.mkv")
+    methods = {options or "default": partial(run_isomer, options) for options in arguments.run or ("", "--edges matte")}
+    peer = {"RobustVideoMatting": partial(run_peer, arguments.peer)} if arguments.peer else {}
+    score_clips(clips, methods | peer, arguments.sheet)
     if arguments.mattes:
         score_photographs(arguments.mattes)
-    for dataset in arguments.dataset:
-        score_masks(dataset, segmenter, arguments.every)
-
-
-def score_mattes(segmenter: Segmenter, scenes: int, frames: int) -> None:
-    """Print the matte errors of rendered scenes."""
-    errors: dict[str, list[list[float]]] = {f"{edges}{suffix}": [] for suffix in ("", ", crowd") for edges in EDGES}
-    seconds = dict.fromkeys(errors, 0.0)
-    input_errors = []
-    for seed in range(scenes):
-        scene, crowded_scene = (
-            draw_edge_scene(np.random.default_rng(seed), KINDS[seed % len(KINDS)], crowd=crowd) for crowd in (0, _CROWD)
-        )
-        exposures = [scene.expose(t) for t in range(frames)]
-        crowd_exposures = [crowded_scene.expose(t) for t in range(frames)]
-        frames_with_flow = add_flow(list(segmenter([exposure.image for exposure in exposures])))
-        crowd_frames = [
-            (replace(result, image=exposure.image), flow)
-            for (result, flow), exposure in zip(frames_with_flow, crowd_exposures, strict=True)
-        ]
-        for image, alpha, true_colors in exposures:
-            input_errors.append(color_error(image, true_colors, alpha, (alpha > 0.02) & (alpha < 0.98)))
-        for row in errors:
-            edges, _, crowd = row.partition(", ")
-            start = time.perf_counter()
-            results = [result for result, _ in refine_edges(crowd_frames if crowd else frames_with_flow, edges)]
-            seconds[row] += time.perf_counter() - start
-            errors[row].append(score_scene(crowd_exposures if crowd else exposures, results))
-    print("| edges | SAD | color | ms per frame |")
-    print("| --- |" + " --- |" * 3)
-    for row, values in errors.items():
-        sad, color = np.mean(values, axis=0)
-        spent = 1000 * seconds[row] / (scenes * frames)
-        print(f"| {row} | {sad:.3g} | {color:.1f} | {spent:.1f} |")
-    print(f"\nColor error of the frame itself: {np.mean(input_errors):.1f}")
-
-
-def score_photographs(folder: Path) -> None:
-    """Print the SAD of photographs with true alpha."""
-    sums: dict[str, list[float]] = {edges: [] for edges in EDGES}
-    for path in sorted((folder / "images").iterdir()):
-        truth = read_gray(folder / "alpha" / f"{path.stem}.png") / np.float32(255)
-        probability = cv2.GaussianBlur((truth > 0.5).astype(np.float32), (0, 0), max(truth.shape) / 250)
-        frame = SegmentedFrame(0, read_image(path), 0, path.stem, probability=probability)
-        for edges, values in sums.items():
-            ((refined, _),) = refine_edges([(frame, None)], edges)
-            values.append(np.abs(rendering.render_matte(refined, RenderOptions()) / 255 - truth).sum() / 1000)
-    print("\n| edges | SAD of photographs |\n| --- | --- |")
-    for edges, values in sums.items():
-        print(f"| {edges} | {np.mean(values):.3g} |")
-
-
-def score_masks(dataset: Path, segmenter: Segmenter, every: int) -> None:
-    """Print J and F of the masks of each sequence with and without refined edges."""
-    folders = find_frame_folders(dataset)
-    print(f"\n| {dataset.name} | map: J | F | refined: J | F |\n| --- |" + " --- |" * 4)
-    rows = []
-    for name, truth in find_mask_files(dataset).items():
-        scored_frames = sorted(truth)[1:-1][::every]
-        measures = [(edges, RegionSimilarity(), BoundaryAccuracy()) for edges in ("map", "refined")]
-        for result in segmenter(open_frames(folders[name])):
-            if result.name not in scored_frames:
-                continue
-            annotation = read_gray(truth[result.name])
-            for edges, *pair in measures:
-                ((refined, _),) = refine_edges([(result, None)], edges)
-                for measure in pair:
-                    measure.step(rendering.render_mask(refined, RenderOptions()), annotation)
-        rows.append([100 * measure.result().mean for _, *pair in measures for measure in pair])
-        print_row(name, rows[-1])
-    print_row("mean", np.mean(rows, axis=0))
-
-
-def print_row(name: str, values: Sequence[float] | NDArray[np.float64]) -> None:
-    """Print a row of a table."""
-    print(f"| {name} | {' | '.join(f'{value:.1f}' for value in values)} |", flush=True)
 
 
 if __name__ == "__main__":

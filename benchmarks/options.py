@@ -25,6 +25,7 @@ from isomer.flow import DISFlow
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity, TemporalStability
+from isomer.segment import memory
 
 ROWS: dict[str, dict[str, Any]] = {
     "default": {},
@@ -52,6 +53,10 @@ ROWS: dict[str, dict[str, Any]] = {
     "flow, no refinement": {"flow": DISFlow(refinements=0)},
     "flow, 5 refinements": {"flow": DISFlow(refinements=5)},
     "step 1": {"max_step": 1},
+    "memory: main network on every key frame": {"rules": {"max_picture_change": -1.0}},
+    "memory: DINOv2 on every key frame": {"rules": {"max_object_change": -1.0}},
+    "memory: no earlier maps but the last": {"rules": {"persistence": 0.0}},
+    "memory: detail in every frame": {"rules": {"max_outline_doubt": -1.0}},
 }
 
 
@@ -95,7 +100,9 @@ class Row:
         """Segment a sequence and add its scores."""
         j, f, t = RegionSimilarity(), BoundaryAccuracy(), TemporalStability()
         self._flicker.begin()
-        segmenter = Segmenter(self._model, ahead=0, **self._options)  # no stage runs while a frame is scored
+        options = dict(self._options)
+        memory.RULES = memory.MemoryRules(**options.pop("rules", {}))
+        segmenter = Segmenter(self._model, ahead=0, **options)  # no stage runs while a frame is scored
         source = open_frames(folder)
         segmenter.warm_up(*source.size)
         scored_frames = sorted(truth)[1:-1]

@@ -2,8 +2,9 @@
 
     python benchmarks/speed.py CLIP ... --photo PHOTO [--mediapipe PYTHON] [--only JOB ...] [--pairs 3] [--frames N]
 
-The clips, videos or folders of JPEGs, are scaled up and joined. Each run is a new process and includes its start.
-Values are medians over the pairs; ratios of processor time are valid on a busy machine too, frames/s are not.
+The clips, videos or folders of JPEGs, are scaled up and joined, upright if the first one is; a short one plays to and
+fro. Each run is a new process and includes its start. Values are medians over the pairs; ratios of processor time are
+valid on a busy machine too, the others are not. The job `live` prints the line of `isomer live` instead.
 """
 
 from __future__ import annotations
@@ -48,6 +49,8 @@ JOBS = {
     "webm": Job("--format cutout -o {out}.webm", "VP9"),
     "prores": Job("--format prores -o {out}.mov", "ProRes"),
     "480p": Job("-o {out}.mp4", "transcode", "854x480"),
+    "480p-fast": Job("-o {out}.mp4", "transcode", "854x480", "fast"),
+    "live": Job(f"--format composite {_OVER_PHOTO}", "", "1280x720"),
     "fast": Job(_OVER_PHOTO, "MediaPipe", quality="fast"),
     "best": Job(_OVER_PHOTO, "MediaPipe", quality="best"),
     "4k": Job(_OVER_PHOTO, "transcode", "3840x2160"),
@@ -76,17 +79,27 @@ def measure_command(command: list[str]) -> CommandRun:
 
 def join_clips(clips: list[Path], frames: int, size: str, path: Path) -> None:
     """Write the first frames of the clips as one video of 30 frames per second, scaled and cropped to a size."""
-    command, sides = _FFMPEG.split(), size.replace("x", ":")
+    width, height = open_frames(clips[0]).size
+    command, sides = _FFMPEG.split(), ":".join(size.split("x")[:: -1 if height > width else 1])
     for clip in clips:
         command += ["-pattern_type", "glob", "-i", f"{clip}/*.jpg"] if clip.is_dir() else ["-i", str(clip)]
     fit = f"scale={sides}:force_original_aspect_ratio=increase,crop={sides},setsar=1,format=yuv420p"
-    graph = "".join(f"[{index}:v]trim=end_frame={frames},{fit}[v{index}];" for index in range(len(clips)))
+    graph = ""
+    for index, clip in enumerate(clips):
+        graph += f"[{index}:v]"
+        if not clip.is_dir() and (count := open_frames(clip).count or frames) < frames:
+            graph += f"split[to{index}],reverse[fro{index}];[to{index}][fro{index}]concat,loop=-1:{2 * count},"
+        graph += f"trim=end_frame={frames},{fit}[v{index}];"
     graph += "".join(f"[v{index}]" for index in range(len(clips))) + f"concat={len(clips)},setpts=N/30/TB"
     subprocess.run([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", path], check=True)
 
 
 def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
     """Return the cells of a job's row; `paths` fills in the commands."""
+    if not job.peer:
+        command = [sys.executable, "-m", "isomer", "live", str(paths["video"]), "--overwrite"]
+        command += [word.format(**paths) for word in job.arguments.split()]
+        return subprocess.run(command, check=True, capture_output=True, text=True).stdout.partition("; wrote")[0]
     peer = "transcode" if job.peer == "MediaPipe" and not paths["mediapipe"] else job.peer
     ours, theirs = ([word.format(**paths) for word in line.split()] for line in (job.arguments, PEERS[peer]))
     ours = [sys.executable, "-m", "isomer", "segment", str(paths["video"]), "-q", "--overwrite", *ours]
@@ -97,10 +110,11 @@ def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
     runs = [(measure_command(ours), measure_command(theirs)) for _ in range(pairs)]
     run, other = (CommandRun(*map(median, zip(*side, strict=True))) for side in zip(*runs, strict=True))
     ratio = median(first.cpu_seconds / second.cpu_seconds for first, second in runs)
+    wall_ratio = median(first.seconds / second.seconds for first, second in runs)
     frames = open_frames(str(paths["video"])).count or 0
     return (
-        f"{frames} | {frames / run.seconds:.1f} | {run.cpu_seconds:.1f} | {run.peak_mb:.0f} | "
-        f"{peer} | {other.cpu_seconds:.1f} | {other.peak_mb:.0f} | {ratio:.2f}"
+        f"{frames} | {frames / run.seconds:.1f} | {run.cpu_seconds:.1f} | {run.cpu_seconds / run.seconds:.2f} | "
+        f"{run.peak_mb:.0f} | {peer} | {other.cpu_seconds:.1f} | {other.peak_mb:.0f} | {ratio:.2f} | {wall_ratio:.2f}"
     )
 
 
@@ -112,10 +126,10 @@ def main() -> None:
     parser.add_argument("--mediapipe", metavar="PYTHON", help="Python that has MediaPipe (default: a transcode)")
     parser.add_argument("--only", nargs="+", choices=tuple(JOBS), default=list(JOBS), help="jobs to measure")
     parser.add_argument("--pairs", type=int, default=3, help="runs of each job and of its peer")
-    parser.add_argument("--frames", type=int, default=150, help="most frames of each clip")
+    parser.add_argument("--frames", type=int, default=288, help="frames of each video, most frames of a folder")
     arguments = parser.parse_args()
-    print("| job | frames | frames/s | processor s | peak MB | peer | processor s | peak MB | times the peer |")
-    print("|" + " --- |" * 9)
+    ours, theirs = "frames | frames/s | processor s | cores | peak MB", "peer | processor s | peak MB"
+    print(f"| job | {ours} | {theirs} | times the peer | in wall time |\n|" + " --- |" * 11)
     with tempfile.TemporaryDirectory() as folder:
         paths = vars(arguments) | {
             "out": Path(folder, "out"),

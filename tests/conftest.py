@@ -212,11 +212,15 @@ def shared_features() -> Iterator[None]:
 @pytest.fixture
 def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep the regions outside the main object, because random networks find regions everywhere."""
-    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", lambda predictions: predictions)
+    monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", lambda predictions: predictions)
 
 
 @pytest.fixture
 def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
-    for name in ("segmenter.probability_to_uint8", "key_frames.probability_from_uint8"):
+    for name in (
+        "frame_maps.probability_to_uint8",
+        "key_frames.probability_from_uint8",
+        "edges.probability_from_uint8",
+    ):
         monkeypatch.setattr(f"isomer.segment.{name}", lambda values: values)

@@ -73,7 +73,7 @@ class QualityPreset:
     model: str | Path | Isomer = "isomer_efficientnet_lite0"
     size: int = 384
     flow: str | FlowEstimator = "dis"
-    key_interval: int = 6
+    key_interval: int = 48
     views: int = 1
     smoothing: float = 1.0
     passes: int = 1
@@ -164,7 +164,7 @@ class SegmenterOptions(OptionGroup):
     )
     key_interval: int | None = option(
         None,
-        "run the network on at least every N-th frame, interpolate the rest; 1 takes up to 3 times as long",
+        "run the network where the picture changes, and on at least every N-th frame; 1 takes several times as long",
         kind=int,
         minimum=1,
         default_text=_preset_text("key_interval"),
@@ -202,7 +202,7 @@ class SegmenterOptions(OptionGroup):
     )
     edges: str = option(
         "refined",
-        "map: soft, as predicted; refined: aligned with the image; matte: alpha for hair and blur, takes 50 % longer",
+        "map: soft, as predicted; refined: aligned with the image, with hair and blur; matte: finer, takes longer",
         choices=EDGES,
         metavar="E",
     )

@@ -23,6 +23,7 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
+_EARLIER_KEY_INTERVAL = 6  # of all qualities but `best`
 _EARLIER_BEST: list[dict[str, object]] = [
     {"size": 512},
     {"key_interval": 3},
@@ -66,6 +67,12 @@ def resume_options(
         earlier["detail"] = 0
     if options.appearance is None and not settings.get("appearance") and options.preset_values.passes == 1:
         earlier["appearance"] = 0
+    if (
+        options.key_interval is None
+        and settings.get("key_interval") == _EARLIER_KEY_INTERVAL
+        and options.quality != "best"
+    ):
+        earlier["key_interval"] = _EARLIER_KEY_INTERVAL
     for values in _EARLIER_BEST:
         unset = {name: value for name, value in values.items() if getattr(options, name) is None}
         if options.quality == "best" and unset.items() <= settings.items():

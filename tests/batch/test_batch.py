@@ -433,7 +433,7 @@ def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
         "done": 0, "failed": 0, "skipped": 3, "frames": 0, "manifest": manifest,
     }  # fmt: skip
     assert main([*command, "--key-interval", "3"]) == 2
-    assert "contains a batch with --key-interval 6, not 3" in capsys.readouterr().err
+    assert "contains a batch with --key-interval 48, not 3" in capsys.readouterr().err
 
 
 def test_batch_errors_name_command_line_options(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 from pathlib import Path
@@ -15,13 +14,13 @@ from hypothesis import strategies as st
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
-from isomer.batch.shards import WARM_UP, RecordingFlow, Shard, ShardBoundaries, look_ahead, split
+from isomer.batch.shards import MIN_SHARD, Shard, split
 from isomer.batch.worker import BatchWorker, NeedsSharding, ShardResult, Task, VideoResult
-from isomer.errors import ArgumentError
-from isomer.flow import ANCHOR_INTERVAL, select_key_frames
 from isomer.media import OUTPUT_FORMATS, Frame
 from isomer.pipeline import segment_video
 from isomer.runtime import Backend
+from isomer.segment import Segmenter
+from isomer.segment.appearance_features import Appearance
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 
@@ -38,68 +37,61 @@ class MixingBackend(Backend):
         return lambda: maps.astype(np.float32)
 
 
+def mix_appearance(image: np.ndarray, flow_image: np.ndarray) -> Appearance:
+    logits = (image[::4, ::4, 1] / 128 - flow_image[::4, ::4, 0] / 255).astype(np.float32)
+    return Appearance(logits, np.zeros((2, 2, 1), np.float32))
+
+
 def read_files(folder: Path) -> dict[str, bytes]:
     return {str(f.relative_to(folder)): f.read_bytes() for f in folder.rglob("*") if f.is_file()}
 
 
-def segment_in_shards(
-    worker: BatchWorker, max_frames: int, video: Video, shard_folder: Path
-) -> tuple[VideoResult, int]:
-    """Segment a video in shards like a batch, but without Ray; return the result and the number of repairs."""
+def segment_in_shards(worker: BatchWorker, max_frames: int, video: Video, shard_folder: Path) -> VideoResult:
+    """Segment a video in shards like a batch, but without Ray."""
     sharding_request = worker.run(Task(video, "segment")).result
     assert isinstance(sharding_request, NeedsSharding)
-    boundaries = ShardBoundaries(split(sharding_request.frames, max_frames))
-    tasks, repairs = boundaries.shards, 0
-    while tasks:
-        for shard in tasks:
-            shard_result = worker.run(Task(video, "segment_shard", (shard_folder, shard))).result
-            assert isinstance(shard_result, ShardResult)
-            boundaries.add(shard, shard_result.pairs)
-        assert boundaries.complete
-        tasks = boundaries.repairs()
-        repairs += len(tasks)
+    for shard in split(sharding_request.frames, max_frames):
+        assert worker.run(Task(video, "segment_shard", (shard_folder, shard))).result == ShardResult()
     video_result = worker.run(Task(video, "merge_shards", (shard_folder,))).result
     assert isinstance(video_result, VideoResult)
-    return video_result, repairs
+    return video_result
+
+
+# Still, then at a speed at which any temporal step persists, until a jolt. The second half has a shard that seeks.
+CHANGING = [0.0] * 3 + [0.7] * 150 + [6.0] * 4 + [0.7] * 40 + [0.0] * 100
 
 
 @pytest.mark.parametrize(
-    ("motion", "stride", "repairs", "extra_options"),
+    ("motion", "stride", "max_frames", "extra_options"),
     [
-        # Still, then at a speed at which any temporal step persists, until a jolt: shards guess it wrong.
-        pytest.param([0.0] * 3 + [0.7] * 90 + [6.0] * 4 + [0.7] * 10, 1, 2, {}, id="guessed wrong"),
-        pytest.param([3.0] * 30, 1, 0, {"smoothing": 0.0, "formats": tuple(OUTPUT_FORMATS)}, id="guessed right"),
-        pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"views": 2}, id="looks back as well"),
-        pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"appearance": 64}, id="second opinion"),
-        pytest.param([0.0] * 6 + [0.35] * 150, 2, 1, {}, id="strided"),
-        pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"key_interval": 3, "max_step": 8}, id="longer steps"),
-        pytest.param([0.0] * 3 + [0.7] * 60, 1, 1, {"objects": True, "formats": OBJECT_FORMATS}, id="objects"),
+        pytest.param(CHANGING, 1, 150, {}, id="changing"),
+        pytest.param([3.0] * 30, 1, 24, {"smoothing": 0.0, "formats": tuple(OUTPUT_FORMATS)}, id="all formats"),
+        pytest.param([0.0] * 6 + [0.35] * 590, 2, 150, {"views": 2, "max_step": 8}, id="strided, looks back as well"),
+        pytest.param([0.7] * 30, 1, 24, {"objects": True, "formats": OBJECT_FORMATS, "edges": "refined"}, id="objects"),
     ],
 )
 def test_merged_shards_equal_the_unsharded_video(
     motion: list[float],
     stride: int,
-    repairs: int,
+    max_frames: int,
     extra_options: dict[str, Any],
     write_clip: WriteClip,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: MixingBackend())
+    monkeypatch.setattr("isomer.segment.segmenter.load_appearance_network", lambda *_: mix_appearance)
     clip = write_clip(tmp_path / "clip.mp4", motion)
-    options = {"size": 64, "detail": 0, "threshold": 0.4, "stride": stride}
+    options = {"size": 64, "detail": 0, "appearance": 64, "edges": "map", "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
     (tmp_path / "whole").mkdir()
     unsharded_result = segment_video(clip, tmp_path / "whole", **options)
     (tmp_path / "joined").mkdir()
-    worker = BatchWorker(BatchOptions(shard=24, **options))
+    worker = BatchWorker(BatchOptions(shard=max_frames, **options))
     worker.load()
 
-    merged_result, repair_count = segment_in_shards(
-        worker, 24, Video(clip, tmp_path / "joined" / "clip"), tmp_path / "parts"
-    )
+    merged_result = segment_in_shards(worker, max_frames, Video(clip, tmp_path / "joined" / "clip"), tmp_path / "parts")
 
-    assert repair_count >= repairs if repairs else repair_count == 0
     assert merged_result.frames == unsharded_result.frames == len(range(0, len(motion) + 1, stride))
     expected = read_files(tmp_path / "whole")
     assert any(np.frombuffer(data, np.uint8).size > 100 for data in expected.values())
@@ -119,57 +111,33 @@ class RandomFlow:
         return np.full((16, 16, 2), fraction * self.diagonal, np.float32)
 
 
-@settings(max_examples=40)
+@settings(max_examples=5)
 @given(
     seed=st.integers(0, 2**16),
-    reach=st.sampled_from([(4, 6), (4, 1), (4, 5), (2, 12), (3, 6), (8, 4), (12, 3), (1, 12)]),
-    cuts=st.sets(st.integers(1, 119), max_size=4),
-    max_frames=st.integers(WARM_UP, 60),
+    reach=st.sampled_from([(4, 48), (4, 1), (4, 5), (2, 12), (8, 4), (16, 48), (1, 12)]),
+    cuts=st.sets(st.integers(1, 239), max_size=4),
+    start=st.integers(144, 200),
 )
-def test_shards_pair_the_same_frames_as_the_whole_video_for_any_motion_and_cuts(
-    seed: int, reach: tuple[int, int], cuts: set[int], max_frames: int
+def test_a_shard_has_the_maps_of_the_whole_video_for_any_motion_and_cuts(
+    seed: int, reach: tuple[int, int], cuts: set[int], start: int
 ) -> None:
-    """Tests only the rules for shard boundaries and repairs, without a network or a video."""
-    max_step, key_interval = reach
-    BatchOptions(max_step=max_step, key_interval=key_interval, shard=max_frames)  # must not raise
-    colors = np.random.default_rng(seed).integers(0, 255, (len(cuts) + 1, 1, 1, 3), np.uint8)
-    scenes = colors // 2 + np.random.default_rng(seed).integers(0, 32, (len(colors), 16, 16, 3), np.uint8)
-    shots = np.searchsorted(sorted(cuts), np.arange(120), side="right")
-    frames = [Frame(i, scenes[s], i / 24, "") for i, s in enumerate(shots)]
+    rng, (max_step, key_interval) = np.random.default_rng(seed), reach
+    scenes = rng.integers(0, 128, (len(cuts) + 1, 1, 1, 3), np.uint8) + rng.integers(0, 32, (16, 16, 3), np.uint8)
+    shots = np.searchsorted(sorted(cuts), np.arange(260), side="right")
+    frames = [Frame(i, scenes[s] + np.uint8(i // 60 * 4 + i % 2), i / 24, "") for i, s in enumerate(shots)]
+    options = {"size": 64, "detail": 0, "ahead": 0, "max_step": max_step, "key_interval": key_interval}
+    segmenter = Segmenter(backend=MixingBackend(), flow=RandomFlow(seed, np.hypot(16, 16)), **options)
+    shard = Shard(start, start + 4)
 
-    def find_pairs(shard: Shard, earlier_pairs: list[int]) -> list[int]:
-        flow = RecordingFlow(RandomFlow(seed, np.hypot(16, 16)), key_interval)
-        flow.begin(shard.seam, shard.step)
-        stop = None if shard.stop is None else shard.stop + look_ahead(max_step, key_interval)
-        shard_frames = frames[max(0, shard.seam - WARM_UP) : stop]
-        pairs: list[int] = []
-        is_past_stop = False
-        for frame, *_ in select_key_frames(shard_frames, flow, max_step, key_interval=key_interval):
-            if frame.index < shard.seam or is_past_stop:
-                continue
-            pair = flow.pair(frame)
-            if pair and earlier_pairs[len(pairs) : len(pairs) + 1] == [pair]:
-                return pairs + earlier_pairs[len(pairs) :]
-            pairs.append(pair)
-            is_past_stop = bool(pair) and shard.stop is not None and frame.index > shard.stop
-        return pairs
+    def segment(some_frames: list[Frame]) -> list[bytes]:
+        stream = segmenter.predict_stored_maps(some_frames, flow=False)
+        return [maps.values.tobytes() for maps in stream if shard.start <= maps.frame.index < shard.stop]
 
-    boundaries = ShardBoundaries(split(120, max_frames))
-    earlier_pairs: dict[int, list[int]] = {}
-    tasks = boundaries.shards
-    while tasks:
-        for shard in tasks:
-            earlier_pairs[shard.start] = find_pairs(shard, earlier_pairs.get(shard.start, []))
-            boundaries.add(shard, earlier_pairs[shard.start])
-        tasks = boundaries.repairs()
-    expected = find_pairs(Shard(0, None), [])
-    for shard in boundaries.shards:  # from the key frame before its first map to the one after its last
-        actual = earlier_pairs[shard.start]
-        assert actual == expected[shard.seam : shard.seam + len(actual)]
-        assert shard.seam + len(actual) >= (120 if shard.stop is None else shard.stop + 1)
+    assert shard.needed[0] > 0
+    assert segment(frames[slice(*shard.needed)]) == segment(frames)
 
 
-@given(frames=st.integers(2, 10**6), max_frames=st.integers(WARM_UP, 10**5))
+@given(frames=st.integers(2, 10**6), max_frames=st.integers(MIN_SHARD, 10**5))
 def test_shards_cover_the_video_and_have_even_lengths(frames: int, max_frames: int) -> None:
     shards = split(frames, max_frames)
     assert shards[0].start == 0
@@ -177,13 +145,4 @@ def test_shards_cover_the_video_and_have_even_lengths(frames: int, max_frames: i
     assert all(before.stop == after.start for before, after in pairwise(shards))
     lengths = [(shard.stop or frames) - shard.start for shard in shards]
     assert max(lengths) <= max_frames
-    assert all(shard.start % ANCHOR_INTERVAL == 0 for shard in shards)
-    anchors = [math.ceil(length / ANCHOR_INTERVAL) for length in lengths]
-    assert max(anchors) - min(anchors) <= 1
-
-
-@pytest.mark.parametrize(("max_step", "key_interval"), [(4, 7), (8, 5), (16, 1), (5, 6)])
-def test_options_that_would_make_shards_differ_are_refused(max_step: int, key_interval: int) -> None:
-    BatchOptions(max_step=max_step, key_interval=key_interval)
-    with pytest.raises(ArgumentError, match="shard=24: key_interval or max_step is too large"):
-        BatchOptions(max_step=max_step, key_interval=key_interval, shard=24)
+    assert max(lengths) - min(lengths) <= 1

@@ -165,7 +165,7 @@ def test_exr_stores_linear_light(
     tmp_path: Path, transfer: int, size: tuple[int, int], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """As FFmpeg reads it: linear, of BT.709, premultiplied."""
-    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", add_alpha)
+    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", keep_colors)
     image = cv2.resize(sdr_scene(), size)
     video = write_video(tmp_path / "a.mkv", [to_bt2020(image, transfer)] * 2, (9, transfer, 9), pixel_format="gbrp16le")
     path = write("exr", video, 0.6) / "00000.exr"
@@ -181,9 +181,9 @@ def test_exr_stores_linear_light(
     assert np.abs(actual[..., :3] - expected).max() < 0.02
 
 
-def add_alpha(image: NDArray[np.uint16], alpha: NDArray[np.uint8]) -> NDArray[np.uint16]:
-    """Return a cutout with the colors of the image, not estimated ones."""
-    return np.dstack([image, alpha * np.uint16(257)])
+def keep_colors(image: list[NDArray[np.uint16]], alpha: NDArray[np.uint8]) -> list[NDArray[np.uint16]]:
+    """Return the colors of the image as those of the object, not estimated ones."""
+    return image
 
 
 PARTIAL_ALPHA = 178
@@ -196,7 +196,7 @@ def test_tiff_keeps_every_bit_and_tags_its_alpha_mode(
     tmp_path: Path, size: tuple[int, int], premultiplied: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """As OpenCV, FFmpeg and Pillow read it."""
-    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", add_alpha)
+    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", keep_colors)
     video = write_video(tmp_path / "a.mkv", [cv2.resize(to_bt2020(sdr_scene(), PQ), size)] * 2, (9, PQ, 9))
     path = write("tiff", video, 0.6, premultiplied=premultiplied) / "00001.tiff"
     rgba = cv2.cvtColor(cv2.imread(str(path), cv2.IMREAD_UNCHANGED), cv2.COLOR_BGRA2RGBA)
@@ -225,7 +225,7 @@ def test_tiff_stores_8_bit_images_and_the_pixel_aspect(tmp_path: Path) -> None:
 
 
 def test_prores_is_premultiplied_on_request(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", add_alpha)
+    monkeypatch.setattr("isomer.media.writing.rendering.cut_out", keep_colors)
     video = write_video(tmp_path / "a.mkv", [cv2.resize(to_bt2020(sdr_scene(), PQ), (192, 128))] * 2, (9, PQ, 9))
     straight = decode_first_frame(write("prores", video, 0.6)).code
     multiplied = decode_first_frame(write("prores", video, 0.6, premultiplied=True)).code

@@ -100,7 +100,7 @@ def test_feathered_edges_are_soft_and_stay_in_place() -> None:
 def test_foreground_estimation_removes_background_colors(kind: str) -> None:
     image, alpha, colors = draw_edge_scene(np.random.default_rng(2), kind, (427, 240)).expose(2)
     alpha8 = np.rint(255 * alpha).astype(np.uint8)
-    foreground = cut_out(image, alpha8)[..., :3]
+    foreground = cut_out([image], alpha8)[0]
     assert np.array_equal(foreground[alpha8 == 255], image[alpha8 == 255])
     is_mixed = (alpha > 0.1) & (alpha < 0.9)
     error_before, error_after = (
@@ -116,24 +116,24 @@ def test_foreground_colors_match_pymatting() -> None:
     alpha8 = np.rint(255 * alpha).astype(np.uint8)
     expected = 255 * pymatting.estimate_foreground_ml(image / 255, alpha8 / 255)
     is_mixed = (alpha8 > 0) & (alpha8 < 255)
-    foreground = cut_out(image, alpha8)[..., :3].astype(float)
+    foreground = cut_out([image], alpha8)[0].astype(float)
     assert np.abs(foreground - expected)[is_mixed].mean() < 0.25 * np.abs(image - expected)[is_mixed].mean()
 
 
 def test_foreground_colors_match_at_8_and_16_bits() -> None:
     image, alpha, _ = draw_edge_scene(np.random.default_rng(2), "hair", (214, 120)).expose(2)
     alpha8 = np.rint(255 * alpha).astype(np.uint8)
-    foreground16 = cut_out(image.astype(np.uint16) * 257, alpha8)[..., :3]
-    np.testing.assert_allclose(foreground16 / 257, cut_out(image, alpha8)[..., :3], atol=1)
+    foreground16 = cut_out([image.astype(np.uint16) * 257], alpha8)[0]
+    np.testing.assert_allclose(foreground16 / 257, cut_out([image], alpha8)[0], atol=1)
 
 
 def test_a_smaller_grid_for_large_frames_adds_little_error(monkeypatch: pytest.MonkeyPatch) -> None:
     image, alpha, colors = draw_edge_scene(np.random.default_rng(2), "defocus", (640, 360)).expose(2)
     alpha8 = np.rint(255 * alpha).astype(np.uint8)
     is_mixed = (alpha > 0.1) & (alpha < 0.9)
-    full_estimate = cut_out(image, alpha8)[..., :3].astype(float)
+    full_estimate = cut_out([image], alpha8)[0].astype(float)
     monkeypatch.setattr("isomer.media.writing.foreground._CELLS", 2_000)
-    reduced_estimate = cut_out(image, alpha8)[..., :3].astype(float)
+    reduced_estimate = cut_out([image], alpha8)[0].astype(float)
     assert np.abs(reduced_estimate - colors)[is_mixed].mean() < 1.3 * np.abs(full_estimate - colors)[is_mixed].mean()
 
 
@@ -143,5 +143,5 @@ def test_a_composite_is_the_cutout_over_the_background(size: tuple[int, int]) ->
     image, background = rng.integers(0, 256, (2, *size, 3), dtype=np.uint8)
     alpha = np.clip(rng.integers(-20, 276, size), 0, 255).astype(np.uint8)
     weight = alpha[..., None] / 255
-    expected = weight * cut_out(image, alpha)[..., :3] + (1 - weight) * background
-    np.testing.assert_allclose(place_over(image, alpha, background), expected, atol=1)
+    expected = weight * cut_out([image], alpha)[0] + (1 - weight) * background
+    np.testing.assert_allclose(place_over([image], alpha, [background])[0], expected, atol=1)

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from isomer.media.images.yuv import to_yuv420
+from isomer.media.images.yuv import to_planes, to_video_frame
 
 
 @pytest.mark.parametrize("shape", [(2, 2), (130, 6), (270, 54)])
@@ -17,7 +17,7 @@ def test_planes_are_those_of_bt709(shape, channels):
     expected = np.concatenate([16 + 219 * luma.ravel(), 128 + 224 * chroma.ravel()])
     planes = [
         np.frombuffer(plane, np.uint8).reshape(plane.height, -1)[:, : plane.width].ravel()
-        for plane in to_yuv420(image).planes
+        for plane in to_video_frame(to_planes(image)).planes
     ]
     np.testing.assert_allclose(np.concatenate(planes[:3]), expected, atol=1.1)
     np.testing.assert_array_equal(np.ravel(planes[3:]), image[..., 3:].ravel())

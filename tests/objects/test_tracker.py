@@ -292,7 +292,7 @@ def test_segmenter_gives_the_same_ids_as_tracking_its_stored_results(
     options: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Object IDs must not depend on the key frames, or on whether flow and cuts are computed again."""
-    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)  # only without objects
+    monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", np.copy)  # only without objects
     frames = []
     for result in two_shots(24):
         result.image[..., 0] = np.where(result.mask(), 255, 0)

@@ -223,7 +223,8 @@ def clip(tmp_path: Path, color_network: None) -> Path:
 
 def test_every_output_contains_only_the_selected_objects(clip: Path, tmp_path: Path) -> None:
     formats = ["masks", "palette", "probabilities", "cutouts"]
-    segment_video(clip, tmp_path / "out", formats=formats, keep=["1", "3"], drop=["largest"], objects=True)
+    options = {"keep": ["1", "3"], "drop": ["largest"], "key_interval": 5}  # the green box pops up in a key frame
+    segment_video(clip, tmp_path / "out", formats=formats, objects=True, **options)
     truth = [truth for _, truth in render_boxes(BOXES, 20)]
     for position, frame in enumerate(open_frames(clip)):
         mask = read_gray(tmp_path / f"out/clip_masks/{frame.name}.png") > 0
@@ -240,7 +241,7 @@ def test_tracking_without_a_selection_keeps_the_probability_maps(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
-    monkeypatch.setattr("isomer.segment.segmenter.keep_main_object", np.copy)
+    monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", np.copy)
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map")
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map")
     for frame in open_frames(clip):

@@ -4,10 +4,8 @@ import numpy as np
 import pytest
 
 from isomer.errors import MissingPackageError
-from isomer.flow.correspondence import Correspondence, KeyFrameInterval
-from isomer.segment.appearance_features import Appearance, add_logits, add_second_opinion, load_appearance_network
-from isomer.segment.key_frames import KeyFrame
-from isomer.segment.network_input import NetworkInput
+from isomer.flow.correspondence import Correspondence
+from isomer.segment.appearance_features import Appearance, add_logits, load_appearance_network
 
 
 def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -37,26 +35,3 @@ def test_logits_make_no_object_of_an_empty_map() -> None:
     logits = np.full((1, 2), 10, np.float32)
     assert add_logits(np.array([[0.01, 0.02]], np.float32), logits).max() < 0.1
     assert add_logits(np.array([[0.01, 0.4]], np.float32), logits).min() > 0.9
-
-
-@pytest.mark.parametrize(
-    ("confidence", "cuts", "expected"),
-    [(1, [], [0, 12, 24]), (1, [15], [0, 12, 15, 24]), (0.8, [], [0, 6, 12, 18, 24]), (0.5, [], [*range(0, 27, 3)])],
-)
-def test_the_network_runs_at_anchors_at_cuts_and_when_its_opinion_has_faded(confidence, cuts, expected) -> None:
-    link = Correspondence(np.zeros((8, 8, 2), np.float32), np.full((8, 8), confidence, np.float32))
-    positions = []
-
-    def compute(image, _):
-        positions.append(image.item())
-        return Appearance(np.full((4, 4), 3, np.float32), np.zeros((2, 2, 1), np.float32))
-
-    def key_frame(position):
-        inputs = NetworkInput(*np.full((2, 1, 1), position))
-        if position in (0, *cuts):
-            return KeyFrame(None, inputs, None, [None] * (3 if position else 1))
-        return KeyFrame(None, inputs, KeyFrameInterval(link, link, []), [None] * 3)
-
-    maps = ((key_frame(position), np.full((8, 8), 0.4, np.float32)) for position in range(0, 27, 3))
-    assert all(probability.min() > 0.8 for _, probability in add_second_opinion(maps, compute))
-    assert positions == expected

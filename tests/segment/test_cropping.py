@@ -21,7 +21,6 @@ def segmenter(weights: Path, **options: object) -> Segmenter:
     return Segmenter(weights, size=96, backend="torch", device="cpu", **options)  # type: ignore[arg-type]
 
 
-@pytest.mark.usefixtures("unrounded")
 @pytest.mark.parametrize(("edges", "passes"), [("map", 1), ("refined", 1), ("refined", 2)])
 def test_crop_gives_the_result_of_the_cropped_video(
     images: list[NDArray[np.uint8]], weights: Path, edges: str, passes: int
@@ -33,7 +32,8 @@ def test_crop_gives_the_result_of_the_cropped_video(
         full_map = np.zeros(image.shape[:2], np.float32)
         full_map[WINDOW] = cropped_result.probability
         assert np.array_equal(result.image, image)
-        assert np.array_equal(result.probability, full_map)
+        assert np.abs(result.probability - full_map).mean() < 0.002
+        assert np.mean(result.mask() != (full_map >= 0.5)) < 0.002  # its map is rounded once more
 
 
 def test_matte_is_zero_outside_the_crop(images: list[NDArray[np.uint8]], weights: Path) -> None:

@@ -6,16 +6,22 @@ import threading
 import time
 from collections.abc import Iterator
 from fractions import Fraction
+from itertools import islice
 from pathlib import Path
 
 import av
 import numpy as np
 import pytest
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer.cli.main import main
 from isomer.errors import ArgumentError, InputError
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.masks import iou
 from isomer.media import Frame, open_frames
 from isomer.media.reading.live import LiveSource, open_live
+from isomer.segment import Segmenter
+from isomer.segment.live import Request, follow_live
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
@@ -172,3 +178,39 @@ def test_start_and_end_select_frames_of_a_file_and_are_refused_for_cameras(tmp_p
     for camera in ("0", "rtsp://camera.example/1"):
         with pytest.raises(ArgumentError, match=r"start=1s: needs a video file; use seconds=S"):
             open_live(camera, start="1s")
+
+
+def test_frames_do_not_wait_for_the_networks_and_get_their_newest_map_along_the_flow() -> None:
+    boxes = [
+        MovingBox(RED, (80, 80), lambda index: (20 + 3 * index, 50)),
+        MovingBox(BLUE, (60, 60), lambda index: (240, 100) if index else None),
+    ]
+    rendered = list(render_boxes(boxes, 12))
+    release, done = threading.Event(), threading.Semaphore(0)
+
+    def predict(request: Request) -> np.ndarray:
+        if request.frame.index:
+            release.wait()
+            done.release()
+        return (rendered[request.frame.index][1] > 0).astype(np.float32)
+
+    stream = follow_live([frame for frame, _ in rendered], predict, KeyFrameMatcher(384))
+    try:
+        *_, (frame, probability, _) = islice(stream, 9)  # while the networks are busy with frame 1
+        assert iou(probability >= 0.5, rendered[frame.index][1] == 1) > 0.72  # 0.54 where it was
+    finally:
+        release.set()
+    done.acquire()
+    time.sleep(0.1)  # until the thread has stored its result
+    *_, (frame, probability, _) = stream
+    assert iou(probability >= 0.5, rendered[frame.index][1] > 0) > 0.72
+
+
+def test_live_starts_anew_after_a_cut_and_tracks_objects() -> None:
+    first, _ = next(render_boxes([MovingBox(RED, (80, 80), lambda _: (20, 50))], 1))
+    second, labels = next(render_boxes([MovingBox(BLUE, (80, 80), lambda _: (200, 50))], 1))
+    images = [first.image] * 2 + [255 - second.image[::-1] // 4 * 3] * 2
+    segmenter = Segmenter(backend=ColorBackend(), size=192, detail=0)
+    frames = list(segmenter.live(images, object_threshold=0.5))
+    assert iou(frames[2].labels > 0, labels[::-1] > 0) > 0.9
+    assert not any(thread.name.startswith("isomer-memory") for thread in threading.enumerate())

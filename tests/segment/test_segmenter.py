@@ -62,8 +62,8 @@ def test_maps_equal_the_output_of_the_network(network: Isomer, images: list[Imag
 def test_batch_size_and_prefetching_do_not_change_the_maps(
     network: Isomer, images: list[Image], batch: int, ahead: int
 ) -> None:
-    expected = list(segmenter(network)(images))
-    actual = list(segmenter(network, batch=batch, ahead=ahead)(images))
+    expected = list(segmenter(network, edges="map")(images))
+    actual = list(segmenter(network, batch=batch, ahead=ahead, edges="map")(images))
     for result, expected_result in zip(actual, expected, strict=True):
         assert result.index == expected_result.index
         np.testing.assert_allclose(result.probability, expected_result.probability, atol=1e-4)
@@ -183,7 +183,7 @@ def test_two_passes_equal_one_if_the_second_changes_nothing(
     options: dict[str, object] = {"key_interval": 3, "views": 2, "edges": "map"}
     expected = list(segmenter(network, **options)(images))
     monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: probability)
-    monkeypatch.setattr("isomer.segment.appearance_features.add_logits", lambda probability, logits: probability)
+    monkeypatch.setattr("isomer.segment.memory.add_logits", lambda probability, logits: probability)
     actual = list(segmenter(network, **options, passes=2)(images))
     assert [result.index for result in actual] == [result.index for result in expected]
     for result_frame, expected_frame in zip(actual, expected, strict=True):

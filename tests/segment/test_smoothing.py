@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval
 from isomer.model.network import Isomer
 from isomer.segment import Segmenter
+from isomer.segment.memory import RULES
 from isomer.segment.smoothing import smooth
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
@@ -25,6 +26,7 @@ class Key(NamedTuple):
     interval: KeyFrameInterval | None
     to_next: Correspondence | None = None
     frame: object = None
+    is_anchor: bool = False
 
 
 def correspondence(x: float = 0.0, confidence: float = 1.0, grid: int = 1) -> Correspondence:
@@ -47,11 +49,13 @@ def smooth_maps(
     return [probability for _, probability in smooth([(Key(key_interval), p) for key_interval, p in keys], weight)]
 
 
-def test_full_confidence_gives_the_mean_of_neighboring_maps() -> None:
+def test_full_confidence_gives_the_mean_of_neighboring_maps_and_of_fading_earlier_ones() -> None:
     static_interval = key_interval(correspondence(), correspondence())
     keys = [(None, constant(0.2)), (static_interval, constant(0.8)), (static_interval, constant(0.5))]
     probabilities = smooth_maps(keys, 1)
-    for probability, expected in zip(probabilities, (0.5, 0.5, 0.65), strict=True):
+    for probability, expected in zip(
+        probabilities, (0.5, 0.5, (0.5 + 0.8 + RULES.persistence * 0.2) / (2 + RULES.persistence)), strict=True
+    ):
         np.testing.assert_allclose(probability, expected, atol=1e-6)
         assert probability.dtype == np.float32
 
@@ -68,7 +72,7 @@ def test_neighboring_maps_are_warped_along_the_flow(grid: int, tolerance: float)
     inner = (slice(5, 35), slice(10, 50))
     np.testing.assert_allclose(first[inner], np.roll(blob, -4, axis=1)[inner] / 3, atol=tolerance)
     np.testing.assert_allclose(middle[inner], blob[inner] / 2, atol=1e-5)  # its neighbors are empty
-    np.testing.assert_allclose(last[inner], np.roll(blob, 4, axis=1)[inner] / 3, atol=tolerance)
+    np.testing.assert_allclose(last[inner], np.roll(blob, 4, axis=1)[inner] / (3 + RULES.persistence), atol=tolerance)
 
 
 def test_neighbors_are_weighted_by_confidence() -> None:
@@ -76,6 +80,20 @@ def test_neighbors_are_weighted_by_confidence() -> None:
     first, second = smooth_maps([(None, constant(0)), (uncertain_interval, constant(1))], 2)
     np.testing.assert_allclose(first, 0)
     np.testing.assert_allclose(second, 1 / 1.5, atol=1e-6)
+
+
+def test_an_object_at_rest_stays_when_the_network_misses_it_twice() -> None:
+    static_interval = key_interval(correspondence(), correspondence())
+    values = [0.9] * 5 + [0.1, 0.1] + [0.9] * 2
+    maps = smooth_maps([(static_interval if index else None, constant(v)) for index, v in enumerate(values)], 1)
+    assert min(probability.min() for probability in maps) > 0.5
+
+
+def test_no_map_counts_from_the_second_anchor_after_it_on() -> None:
+    static_interval = key_interval(correspondence(), correspondence())
+    keys = [Key(static_interval if index else None, is_anchor=index % 3 == 0) for index in range(9)]
+    maps = [p for _, p in smooth([(key, constant(index == 2)) for index, key in enumerate(keys)], 1)]
+    assert [bool(probability.any()) for probability in maps] == [False] + [True] * 5 + [False] * 3
 
 
 def test_maps_are_not_averaged_across_a_cut() -> None:

@@ -149,20 +149,19 @@ def test_adjustments_match_local_rendering(
 ) -> None:
     kind = "cutouts" if "feather" in adjustment else "masks"
     files = unzip(client.get(f"/v1/jobs/{job['id']}/results/{kind}", params=adjustment).content)
+    plain = unzip(client.get(f"/v1/jobs/{job['id']}/results/cutouts").content)
     render_options = RenderOptions(**adjustment)
     for frame in open_frames(clip):
         name = f"{frame.name}.png"
-        segmented = SegmentedFrame.from_frame(frame, np.divide(gray(expected[name]), 255, dtype=np.float32))
+        probability, alpha = (np.float32(values / 255) for values in (gray(expected[name]), gray(plain[name])[..., 3]))
+        segmented = SegmentedFrame.from_frame(frame, probability, alpha=alpha)
         expected_image = (
             rendering.render_matte(segmented, render_options)
             if kind == "cutouts"
             else rendering.render_mask(segmented, render_options)
         )
         actual_image = gray(files[name])
-        if kind == "cutouts":  # `expected` has only 8 bits
-            np.testing.assert_allclose(actual_image[..., 3].astype(int), expected_image, atol=1)
-        else:
-            np.testing.assert_array_equal(actual_image, expected_image)
+        np.testing.assert_array_equal(actual_image[..., 3] if kind == "cutouts" else actual_image, expected_image)
 
 
 @pytest.mark.parametrize("adjustment", [{"grow": -1}, {"shrink": 101}, {"feather": "much"}, {"min_area": 0.5}])

@@ -32,6 +32,7 @@ def migrate(
     results: Results, frames: Iterable[Frame], cache: CorrectionCache, corrections: Sequence[Correction]
 ) -> None:
     """Fill empty results with the maps of a cache, and with one step per correction, so that each can be undone."""
+    results.has_old_edges = True
     for frame_time, values in zip(cache.objects.frame_times, cache.maps, strict=True):
         results.append(frame_time, values)
     results.set_objects(cache.objects, find_cuts(frames))
@@ -44,6 +45,11 @@ def migrate(
             ):
                 results.write(position, values, labels)
         results.commit()
+
+
+def _to_rgb(frame: Frame) -> Frame:
+    """Return a frame without its planes, whose flow differs from that with which the corrections were made."""
+    return frame.replace(image=frame.image)
 
 
 def open_old_project(path: Path, project: Project, frames: Iterable[Frame], progress: bool = False) -> Results:
@@ -65,7 +71,7 @@ def open_old_project(path: Path, project: Project, frames: Iterable[Frame], prog
             shutil.copyfile(file, Path(scratch, file.name))
         maps, labels = (open_stored_maps(archive, kind, len(project.frame_times)) for kind in ("maps", "objects"))
         objects = VideoObjects(project.objects, project.frame_times, labels)
-        reader = ShotReader(lambda positions: islice(frames, max(positions, default=-1) + 1))
+        reader = ShotReader(lambda positions: map(_to_rgb, islice(frames, max(positions, default=-1) + 1)))
         results = Results(threshold=threshold)
         with Progress(None, "key frame", shown=progress and bool(project.corrections)) as bar:
             cache = CorrectionCache(Path(scratch, name), reader, maps, objects, threshold, bar.report, archive)

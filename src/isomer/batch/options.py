@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import math
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from isomer.batch.inputs import Video
-from isomer.batch.shards import WARM_UP
+from isomer.batch.shards import MIN_SHARD
 from isomer.errors import ArgumentError, suggestion
-from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.background import open_background
 from isomer.media.writing.formats import check_background
@@ -43,15 +41,8 @@ class BatchOptions(VideoOptions):
                 raise ArgumentError("formats", name, f"no such format{hint}; use {', '.join(OUTPUT_FORMATS)}")
         background = open_background(self.background, self.fit, max_pixels=self.max_pixels)
         check_background(background, [OUTPUT_FORMATS[name] for name in self.formats])
-        if self.shard:
-            self._check_shard()
-
-    def _check_shard(self) -> None:
-        if self.shard < WARM_UP:
-            raise ArgumentError("shard", self.shard, f"must be {WARM_UP} or more; 0 splits no video")
-        doublings = math.ceil(math.log2(self.max_step))
-        if max(self.max_step, doublings * self.preset_values.key_interval) > ANCHOR_INTERVAL:
-            raise ArgumentError("shard", self.shard, "key_interval or max_step is too large; lower one")
+        if 0 < self.shard < MIN_SHARD:
+            raise ArgumentError("shard", self.shard, f"must be {MIN_SHARD} or more; 0 splits no video")
 
     def output_paths(self, video: Video) -> dict[str, Path]:
         """Return the path of each output of a video, by format."""

@@ -6,12 +6,12 @@ import hashlib
 from collections import deque
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import cast
 
 from isomer.batch.inputs import Video
 from isomer.batch.manifest import Manifest, VideoRecord, VideoState
-from isomer.batch.shards import Shard, ShardBoundaries, split
+from isomer.batch.shards import Shard, split
 from isomer.batch.worker import Failure, NeedsSharding, Outcome, ShardResult, Task, VideoResult
+from isomer.flow import ANCHOR_INTERVAL
 
 ProgressCallback = Callable[[Video, VideoRecord, int], None]
 
@@ -39,7 +39,7 @@ class TaskQueue:
         self._retries = retries
         self._shard_folder = shard_folder
         self._progress = progress
-        self._boundaries: dict[Video, ShardBoundaries] = {}
+        self._missing_shards: dict[Video, int] = {}
 
     def __len__(self) -> int:
         """Return the number of waiting tasks."""
@@ -67,10 +67,13 @@ class TaskQueue:
             case VideoResult(outputs, frames):
                 self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames)
             case NeedsSharding(frames):
-                boundaries = self._boundaries[video] = ShardBoundaries(split(frames, self._shard))
-                self._tasks.extendleft(self._shard_task(video, shard) for shard in reversed(boundaries.shards))
-            case ShardResult(pairs):
-                self._complete_shard(video, cast(Shard, task.arguments[1]), pairs)
+                shards = split(frames, self._shard)
+                self._missing_shards[video] = len(shards)
+                self._tasks.extendleft(self._shard_task(video, shard) for shard in reversed(shards))
+            case ShardResult():
+                self._missing_shards[video] -= 1
+                if not self._missing_shards[video]:
+                    self._tasks.appendleft(Task(video, "merge_shards", (self._folder(video),)))
 
     def retry(self, task: Task) -> None:
         """Record that the worker of a task crashed, and add the task again unless that happened too often."""
@@ -86,20 +89,10 @@ class TaskQueue:
         self._remaining -= 1
         self._progress(video, self._manifest.update(video, **changes), self._remaining)
 
-    def _complete_shard(self, video: Video, shard: Shard, pairs: list[int]) -> None:
-        boundaries = self._boundaries[video]
-        boundaries.add(shard, pairs)
-        if not boundaries.complete:
-            return
-        repairs = boundaries.repairs()
-        self._tasks.extendleft(self._shard_task(video, repair) for repair in reversed(repairs))
-        if not repairs:
-            self._tasks.appendleft(Task(video, "merge_shards", (self._folder(video),)))
-
     def _shard_task(self, video: Video, shard: Shard) -> Task:
         return Task(video, "segment_shard", (self._folder(video), shard))
 
     def _folder(self, video: Video) -> Path:
-        """Return the folder for the shards of a video. It changes with the video and the size of the shards."""
-        key = f"{video.path}\n{self._manifest[video].modified}\n{self._shard}"
+        """Return the folder for the shards of a video. It changes with all that decides their maps."""
+        key = f"{video.path}\n{self._manifest[video].modified}\n{self._shard}\n{ANCHOR_INTERVAL}"
         return self._shard_folder / hashlib.sha256(key.encode()).hexdigest()[:16]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import logging
 import os
 import shutil
@@ -16,15 +15,15 @@ from pathlib import Path
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
-from isomer.batch.shards import WARM_UP, RecordingFlow, Shard, look_ahead
+from isomer.batch.shards import Shard
 from isomer.errors import InputError
 from isomer.files import atomic_path, remove_partial_files, report_write_errors
-from isomer.flow import create_flow
 from isomer.media import (
     OUTPUT_FORMATS,
     FrameSource,
     open_frames,
 )
+from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.networks.detector import load_detector
 from isomer.objects.tracked_object import FrameTime
@@ -66,9 +65,7 @@ class NeedsSharding:
 
 @dataclass(frozen=True)
 class ShardResult:
-    """A finished shard: the recorded flow from its seam to the first frame of its successor; see `ShardBoundaries`."""
-
-    pairs: list[int]
+    """A finished shard."""
 
 
 @dataclass(frozen=True)
@@ -101,13 +98,11 @@ class BatchWorker:
     def load(self) -> None:
         """Load the model; raises InputError for all problems, because every worker has the same ones."""
         options = self._options
-        preset = options.preset_values
         try:
             if options.uses_detector:
                 load_detector(Runtime.from_options(options))
                 return
-            self._flow = RecordingFlow(create_flow(str(preset.flow)), preset.key_interval)
-            self._segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"flow": self._flow})
+            self._segmenter = Segmenter(**options.as_dict(SegmenterOptions))
         except InputError:
             raise
         except Exception as error:  # of a backend's library
@@ -138,48 +133,24 @@ class BatchWorker:
         can_split = options.preset_values.passes == 1 and options.start is None and options.end is None
         if can_split and 0 < options.shard < (frames.count or 0):
             return NeedsSharding(frames.count or 0)
-        self._flow.begin()
         return self._write(video, frames, segment_frames(self._segmenter, frames, options))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
-        """Segment a shard into `folder`, unless it is there, or repair it; see `isomer.batch.shards`."""
-        options = self._options
-        stride = options.stride
-        record, archive = folder / f"{shard.start}.pairs.json", folder / f"{shard.start}.zip"
-        previous: list[int] = json.loads(record.read_text()) if record.exists() else []
-        if previous and shard.step is None:
-            return ShardResult(previous)
+        """Segment a shard into `folder`, unless it is there; see `isomer.batch.shards`."""
+        options, archive = self._options, folder / f"{shard.start}.zip"
+        if archive.exists():
+            return ShardResult()
         folder.mkdir(parents=True, exist_ok=True)
+        (start, stop), stride = shard.needed, options.stride
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
-        beyond = look_ahead(options.max_step, options.preset_values.key_interval)
-        last = None if shard.stop is None else (shard.stop + beyond) * stride
-        frames = islice(source, max(0, shard.seam - WARM_UP) * stride, last, stride)
-        self._flow.begin(shard.seam * stride, shard.step, stride)
-        pairs: list[int] = []
-        unchanged = 0  # number of successive key frames with the same flow as before the repair
+        frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
         stream = self._segmenter.predict_stored_maps(frames, flow=False, bystanders=options.needs_tracking)
         with Results() as results, closing(stream):
-            for frame, values, main_values, _ in stream:
-                position = frame.index // stride
-                if position < shard.seam:
-                    continue
-                pair = self._flow.pair(frame)
-                if pair:
-                    unchanged = unchanged + 1 if previous[len(pairs) : len(pairs) + 1] == [pair] else 0
-                if unchanged == 2:  # the map of the first one still depends on a neighbor that has changed
-                    pairs += previous[len(pairs) :]
-                    _append(results, archive, start=len(results))
-                    break
-                pairs.append(pair)
-                if position == shard.stop:
-                    break
-                if position >= shard.start:
-                    results.append(FrameTime(frame.index, frame.time), values, main_values)
+            for frame, values, main_values, _ in islice(stream, shard.start - start, shard.stop and shard.stop - start):
+                results.append(FrameTime(frame.index, frame.time), values, main_values)
             with atomic_path(archive) as temporary, report_write_errors(archive):
                 results.save(temporary)
-        with atomic_path(record) as temporary:
-            temporary.write_text(json.dumps(pairs))
-        return ShardResult(pairs)
+        return ShardResult()
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
         """Write the outputs of a video from its finished shards, and remove their folder."""
@@ -187,7 +158,7 @@ class BatchWorker:
         with Results(threshold=options.threshold) as results:
             for archive in sorted(folder.glob("[0-9]*.zip"), key=lambda path: int(path.stem)):
                 _append(results, archive)
-            if options.needs_tracking or options.edges == "matte":  # mattes need the cuts
+            if options.needs_tracking:
                 identify_objects(frames, results)
             result = self._write(video, frames, read_results(frames, results, options))
         shutil.rmtree(folder, ignore_errors=True)
@@ -209,10 +180,10 @@ class BatchWorker:
         return VideoResult(tuple(map(str, paths.values())), count)
 
 
-def _append(results: Results, archive: Path, start: int = 0) -> None:
-    """Append the frames of a shard, from a position on."""
+def _append(results: Results, archive: Path) -> None:
+    """Append the frames of a shard."""
     with Results.open(archive) as shard:
-        for position in range(start, len(shard)):
+        for position in range(len(shard)):
             results.append(shard.frame_times[position], shard.maps[position], shard.main_maps[position])
 
 

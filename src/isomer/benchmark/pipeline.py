@@ -37,12 +37,13 @@ if TYPE_CHECKING:
     from isomer.model.network import Isomer
 
 STAGES = (
-    *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "smoothing"),
-    *("interpolation", "detail", "upsample", "edges", "overlay and encode", "other"),
+    *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "memory"),
+    *("smoothing", "interpolation", "detail", "upsample", "edges", "overlay and encode", "other"),
 )
 """Stages of the pipeline, in order; `isomer.timing` marks them there. They overlap, so it takes less than their sum.
 
-Those from flow to smoothing run on key frames, interpolation on the other frames. Matching is the flow between them.
+Those from flow to smoothing run on key frames, the networks only where the memory is stale; interpolation runs on the
+other frames. Matching is the flow between them.
 "Overlay and encode" draws and writes any format. "Other" runs once, and is mostly the second and third pass.
 """
 

@@ -13,8 +13,8 @@ from isomer.cli._arguments import Bounded, add_options, help_group, parse_option
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.options import SegmenterOptions, VideoOptions
 
-# Options without which a result would wait for later frames.
-_REAL_TIME_OPTIONS = {"max_step": 1, "key_interval": 1, "smoothing": 0.0, "passes": 1, "batch": 1, "ahead": 0}
+# Options that would let a result wait for later frames.
+_WAITING_OPTIONS = "max_step", "key_interval", "smoothing", "passes", "batch", "ahead"
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
-    without = (*_REAL_TIME_OPTIONS, "stride", "audio", "names", "keep", "drop", "commercial")
+    without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop", "commercial")
     add_options(
         parser, VideoOptions, without=without, texts={"objects": "track objects separately, each with its own ID"}
     )
@@ -61,9 +61,10 @@ def run(arguments: argparse.Namespace) -> int:
     with ExitStack() as stack:
         writers = stack.enter_context(open_outputs(zip(kinds, paths, strict=True), source, look))
         window = stack.enter_context(closing(OverlayWindow(look))) if arguments.show else None
-        segmenter = Segmenter(**options.as_dict(SegmenterOptions) | _REAL_TIME_OPTIONS)
+        segmenter = Segmenter(**options.as_dict(SegmenterOptions))
         segmenter.warm_up(*source.size)
-        results = stack.enter_context(closing(segmenter(source, options.threshold if options.objects else None)))
+        results = segmenter.live(source, options.threshold if options.objects else None)
+        stack.enter_context(closing(results))
         with suppress(KeyboardInterrupt):  # the normal end of a camera
             for result in results:
                 for writer in writers:

@@ -30,7 +30,7 @@ class BackwardFlow:
 
     def __call__(self, frame: Frame, starts_shot: bool) -> Flow | None:
         """Return the flow from the next frame to the one before, float32 [h, w, 2]; None at the start of a shot."""
-        previous, self._previous = self._previous, self._dis.to_gray(frame.image)
+        previous, self._previous = self._previous, self._dis.to_gray(frame.decoded)
         return None if previous is None or starts_shot else self._dis.estimate_gray(self._previous, previous)
 
 

@@ -110,11 +110,19 @@ class KeyFrameMatcher:
 
     def gray(self, frame: Frame) -> NDArray[np.uint8]:
         """Return the gray image on which the flow is estimated, uint8 [h, w]."""
-        return self._dis.to_gray(frame.image)
+        return self._dis.to_gray(frame.decoded)
 
     def link(self, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
         """Return the correspondence from one `gray` image to another one of the same size."""
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
+
+
+def extend(link: Correspondence | None, step: Correspondence) -> Correspondence:
+    """Return the correspondence of a step to a frame, and of the link from there, if there is one.
+
+    Its confidence compares the two ends, so that noise on the way does not add up, and a slow change does.
+    """
+    return _add_confidence((_join(link, step) if link else step).flow, step.images[0], (link or step).images[1])
 
 
 def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:

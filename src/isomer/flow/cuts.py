@@ -12,6 +12,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media import Frame
+from isomer.media.images.decoded import DecodedImage, as_decoded
+from isomer.media.images.yuv import halve
 
 _AnyFrame = TypeVar("_AnyFrame", bound=Frame)
 
@@ -49,7 +51,7 @@ def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _A
     There is a cut where both the colors and the shapes change, unless the frame is brighter and the scene soon returns.
     Only then are later frames read ahead. Blank frames never start a shot: the frames around them are compared.
     """
-    remaining = ((position, frame, _create_thumbnail(frame.image)) for position, frame in enumerate(frames))
+    remaining = ((position, frame, _create_thumbnail(frame.decoded)) for position, frame in enumerate(frames))
     upcoming: deque[tuple[int, _AnyFrame, _Thumbnail]] = deque()
     shot, previous = 0, None
     while item := (upcoming.popleft() if upcoming else next(remaining, None)):
@@ -66,13 +68,13 @@ def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _A
         yield shot, position, frame
 
 
-def is_blank(image: NDArray[np.uint8]) -> bool:
+def is_blank(image: DecodedImage | NDArray[np.uint8]) -> bool:
     """Whether an RGB image [H, W, 3] is one flat color, such as a black leader or the end of a fade."""
-    return _is_flat(_shrink(image))
+    return _is_flat(_shrink(as_decoded(image)))
 
 
 def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
-    """Whether two RGB images of one size differ only by the noise of compression."""
+    """Whether two RGB images or planes of one size differ only by the noise of compression."""
     if cv2.norm(first[::16], second[::16], cv2.NORM_INF) > 8 * _MAX_NOISE:  # decides most frames in little time
         return False
     middle = len(first) // (2 * _BLOCK) * _BLOCK
@@ -90,12 +92,11 @@ def _is_flat(thumbnail: NDArray[np.uint8]) -> bool:
     return all(np.ptp(channel) <= _BLANK_RANGE for channel in cv2.split(thumbnail))
 
 
-def _shrink(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
-    sampled = cv2.resize(image, (192, 192), interpolation=cv2.INTER_NEAREST)  # averaging all pixels takes far longer
-    return np.asarray(cv2.resize(sampled, (96, 96), interpolation=cv2.INTER_AREA), np.uint8)
+def _shrink(image: DecodedImage) -> NDArray[np.uint8]:
+    return halve(image.sample((192, 192)))
 
 
-def _create_thumbnail(image: NDArray[np.uint8]) -> _Thumbnail:
+def _create_thumbnail(image: DecodedImage) -> _Thumbnail:
     small = _shrink(image)
     histogram = cv2.calcHist([small], [0, 1, 2], None, [8, 8, 8], [0, 256] * 3)
     return _Thumbnail(small, np.asarray(cv2.GaussianBlur(histogram.reshape(8, 64), (3, 3), 0), np.float32))

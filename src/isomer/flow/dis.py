@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 from isomer.flow.estimator import Flow
 from isomer.flow.warp import MAX_REMAP_SIDE
 from isomer.media import Frame
-from isomer.media.images.resize import downscale
+from isomer.media.images.decoded import DecodedImage, as_decoded
 
 Preset = Literal["ultrafast", "fast", "medium"]
 
@@ -46,7 +46,7 @@ class DISFlow:
 
     def __call__(self, source: Frame, target: Frame) -> Flow:
         """Return the flow from `source` to `target`, float32 [h, w, 2], at the size of `to_gray`."""
-        return self.estimate(source.image, target.image)
+        return self.estimate_gray(self.to_gray(source.decoded), self.to_gray(target.decoded))
 
     def estimate(self, source: NDArray[np.uint8], target: NDArray[np.uint8]) -> Flow:
         """Return the flow between two RGB images, uint8 [H, W, 3]."""
@@ -58,12 +58,9 @@ class DISFlow:
         flow: Flow = self._dis.calc(source, target, None)  # type: ignore[call-overload]
         return flow
 
-    def to_gray(self, image: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    def to_gray(self, image: DecodedImage | NDArray[np.uint8]) -> NDArray[np.uint8]:
         """Return the downscaled gray image of an RGB image [H, W, 3], uint8 [h, w]."""
-        gray = cv2.cvtColor(image, cv2.COLOR_RGB2GRAY).astype(np.uint8, copy=False)
-        height, width = gray.shape
+        image = as_decoded(image)
+        width, height = image.size
         scale = min(self._short_side / min(height, width), MAX_REMAP_SIDE / max(height, width), 1)
-        width, height = max(_MIN_SIDE, round(width * scale)), max(_MIN_SIDE, round(height * scale))
-        if (height, width) == gray.shape:
-            return gray
-        return downscale(gray, (width, height))
+        return image.gray((max(_MIN_SIDE, round(width * scale)), max(_MIN_SIDE, round(height * scale))))

@@ -30,13 +30,16 @@ def interpolate(
         after: Probability map of the key frame after, of the same size.
         between: Intermediate frames in order.
     """
-    if not between:
-        return
-    shape = between[0].to_before.confidence.shape
-    before, after = resize_map(before, *shape), resize_map(after, *shape)
-    for frame, position, to_before, to_after in between:
-        weight_before = np.float32(1 - position) * (to_before.confidence + _MIN_CONFIDENCE)
-        weight_after = np.float32(position) * (to_after.confidence + _MIN_CONFIDENCE)
-        warped_before = warp_backward(before, to_before.flow)
-        warped_after = warp_backward(after, to_after.flow)
-        yield frame, warped_before + weight_after / (weight_before + weight_after) * (warped_after - warped_before)
+    for intermediate in between:
+        yield intermediate.frame, interpolate_frame(before, after, intermediate)
+
+
+def interpolate_frame(before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
+    """Return the probability map of one frame; see `interpolate`."""
+    _, position, to_before, to_after = between
+    weight_before = np.float32(1 - position) * (to_before.confidence + _MIN_CONFIDENCE)
+    weight_after = np.float32(position) * (to_after.confidence + _MIN_CONFIDENCE)
+    warped_before = warp_backward(resize_map(before, *weight_before.shape), to_before.flow)
+    warped_after = warp_backward(resize_map(after, *weight_after.shape), to_after.flow)
+    share = weight_after / (weight_before + weight_after)
+    return np.asarray(warped_before + share * (warped_after - warped_before), np.float32)

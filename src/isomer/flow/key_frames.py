@@ -23,11 +23,14 @@ _MAX_MOTION = 20 / 256
 
 On six sequences of DAVIS it makes 37 % of the frames key frames.
 """
+_CALM_DISTANCE, _CALM_MOTION = 6, 12 / 256
+"""Key frames that are more frames apart than the first have no more motion between them than the second."""
 
-ANCHOR_INTERVAL = 12
-"""Every frame whose position is a multiple of this is a key frame, so that shards of a video have the same ones."""
+ANCHOR_INTERVAL = 48
+"""Frames between anchors: key frames at which the stream starts anew, so that shards of a video have the same maps."""
 
-_MAX_STEP = 16  # frames; a longer step would hold more frames in memory
+MAX_KEY_DISTANCE, MAX_STEP = 12, 16
+"""Largest distance between key frames, and largest temporal step; more would hold more frames in memory."""
 
 
 class FrameMotion(NamedTuple):
@@ -63,14 +66,14 @@ def select_key_frames(
     negated one to an earlier frame. In a shot of one frame it is 0.
 
     The first and the last frame of a shot are key frames. Between two key frames the fastest pixels move about 8 % of
-    the diagonal at most.
+    the diagonal at most, and only calm ones are more than six frames apart.
 
     Args:
         frames: Frames in order.
         estimator: Estimates the flow.
         max_step: Largest temporal step, in frames; above 16 it counts as 16.
         both: Whether to estimate the flow to an earlier frame too; at the ends of a shot the same flow is used twice.
-        key_interval: Largest distance between key frames; 1 makes all frames key frames.
+        key_interval: Largest distance between key frames; 1 makes all frames key frames, above 12 it counts as 12.
         is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
     max_motion = 2 * _MAX_MOTION if is_sparse else _MAX_MOTION
@@ -95,12 +98,12 @@ def _process_shot(
     max_motion: float,
 ) -> Iterator[FrameMotion]:
     """Yield the frames of one shot, given with their position in the video."""
-    key_interval, max_step = min(key_interval, ANCHOR_INTERVAL), min(max_step, _MAX_STEP)
+    key_interval, max_step = min(key_interval, MAX_KEY_DISTANCE), min(max_step, MAX_STEP)
     past: deque[Frame] = deque(maxlen=max_step)  # newest first
-    upcoming = deque(islice(frames, max(max_step, key_interval) + 1))  # the current frame, then later ones
-    step = 1
-    while upcoming:
-        position, frame = upcoming[0]
+    upcoming = deque(islice(frames, max_step + 1))  # the current frame, then later ones
+    step, next_key = 1, 0
+
+    def estimate(frame: Frame) -> FrameMotion:
         forward_step, backward_step = min(step, len(upcoming) - 1), min(step, len(past))
         estimated: list[tuple[Flow, int]] = []
         if forward_step and (both or forward_step >= backward_step):
@@ -108,22 +111,42 @@ def _process_shot(
         if backward_step and (both or not estimated):
             estimated.append((-estimator(frame, past[backward_step - 1]), backward_step))
         if not estimated:
-            estimated.append((np.zeros((*frame.image.shape[:2], 2), np.float32), 0))
+            estimated.append((np.zeros((*frame.size[::-1], 2), np.float32), 0))
         if both and len(estimated) == 1:
             estimated *= 2
         flows, steps = zip(*estimated, strict=True)
-        yield FrameMotion(frame, flows, steps, starts_shot=not past)
+        return FrameMotion(frame, flows, steps, starts_shot=not past)
 
-        motion = motion_scale(flows[0], floor=0) / float(np.hypot(*flows[0].shape[:2]))
-        if motion < _SLOW:
-            step = min(2 * step, max_step)
-        elif motion > _FAST:
-            step = max(step // 2, 1)
-        max_distance = int(max_motion * steps[0] / max(motion, 1e-9))
-        to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
-        to_next_key = max(min(max_distance, key_interval, to_anchor, len(upcoming) - 1), 1)
-        for offset in range(to_next_key):
-            if offset:
-                yield FrameMotion(upcoming[0][1], (), (), starts_shot=False)
-            past.appendleft(upcoming.popleft()[1])
-            upcoming.extend(islice(frames, 1))
+    while upcoming:
+        position, frame = upcoming[0]
+        if position < next_key and len(upcoming) > 1:
+            yield FrameMotion(frame, (), (), starts_shot=False)
+        else:
+            is_anchor = position % ANCHOR_INTERVAL == 0 and bool(past)
+            step = 1 if is_anchor else step
+            key = estimate(frame)
+            while is_anchor and step < max_step and is_slow(key.flows[0]):  # the step is found again, not inherited
+                step = min(2 * step, max_step)
+                key = estimate(frame)
+            yield key
+            motion = _measure_motion(key.flows[0])
+            if motion < _SLOW:
+                step = min(2 * step, max_step)
+            elif motion > _FAST:
+                step = max(step // 2, 1)
+            speed = max(motion, 1e-9) / max(key.steps[0], 1)
+            distance = min(max_motion / speed, max(_CALM_MOTION / speed, _CALM_DISTANCE), key_interval)
+            to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
+            next_key = position + min(max(int(distance), 1), to_anchor)
+        past.appendleft(upcoming.popleft()[1])
+        upcoming.extend(islice(frames, 1))
+
+
+def is_slow(flow: Flow) -> bool:
+    """Return whether a flow shows too little motion for the network, so that its temporal step should be longer."""
+    return _measure_motion(flow) < _SLOW
+
+
+def _measure_motion(flow: Flow) -> float:
+    """Return how far the fastest pixels of a flow move, as a fraction of the diagonal."""
+    return motion_scale(flow, floor=0) / float(np.hypot(*flow.shape[:2]))

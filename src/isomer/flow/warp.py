@@ -10,7 +10,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.estimator import Flow
-from isomer.masks import Window
 
 MAX_REMAP_SIDE = 32_766
 """Longest side of an image, in pixels, that OpenCV's `remap` takes."""
@@ -47,15 +46,6 @@ def warp_flow(other: Flow, values: NDArray[np.float32], flow: Flow) -> tuple[Flo
 def resize_map(values: NDArray[np.float32], height: int, width: int) -> NDArray[np.float32]:
     """Resize a map [h, w] to [height, width] with bilinear interpolation."""
     return cv2.resize(values, (width, height)).astype(np.float32, copy=False)
-
-
-def place_map(values: NDArray[np.float32], window: Window, size: tuple[int, ...]) -> NDArray[np.float32]:
-    """Return a map of this size, [height, width], that has the values in a window and 0 elsewhere."""
-    if values.shape == size:
-        return values
-    whole = np.zeros(size, np.float32)
-    whole[window] = values
-    return whole
 
 
 @lru_cache(maxsize=4)

@@ -6,12 +6,14 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol, cast
+from typing import Any, NamedTuple, Protocol, TypeVar, cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media.images.color import ColorSpace, Image16
+from isomer.media.images.decoded import DecodedImage, as_decoded
+from isomer.media.lazy import LazyArray, lazy_field
 from isomer.media.reading.audio import AudioSource
 
 HD_FRAME = 2**20
@@ -22,6 +24,8 @@ LARGE_FRAME = 2**22
 Pixels = NDArray[np.unsignedinteger[Any]]
 """Image with or without colors and alpha: uint8, or uint16 if the source has more than 8 bits per channel."""
 
+_AnyFrame = TypeVar("_AnyFrame", bound="Frame")
+
 
 @dataclass(frozen=True)
 class Frame:
@@ -29,7 +33,7 @@ class Frame:
 
     Attributes:
         index: Position in the source, starting at 0.
-        image: RGB image, uint8 [H, W, 3], contiguous and upright.
+        image: RGB image, uint8 [H, W, 3], contiguous and upright. That of a video is converted at its first use.
         time: Seconds since the first frame; strictly increasing over a source.
         name: Stem of files that belong to the frame: that of the image in a folder, the five-digit index in a video.
         duration: Seconds until the next frame, or until the end of the last one; 0 if unknown.
@@ -48,6 +52,29 @@ class Frame:
     load_image16: Callable[[], Image16] | None = field(default=None, repr=False)
     input_alpha: NDArray[np.uint8] | None = field(default=None, repr=False, kw_only=True)
     load_highlights: Callable[[], NDArray[np.float32]] | None = field(default=None, repr=False, kw_only=True)
+
+    @property
+    def decoded(self) -> DecodedImage:
+        """The image as its decoder gave it, which makes smaller ones without converting it whole."""
+        return as_decoded(vars(self)["image"])
+
+    @property
+    def size(self) -> tuple[int, int]:
+        """Size of the image as (width, height)."""
+        return self.decoded.size
+
+    def replace(self: _AnyFrame, **changes: object) -> _AnyFrame:
+        """Return the frame with other values; unlike `dataclasses.replace`, this computes no array."""
+        values: dict[str, Any] = vars(self) | changes
+        return type(self)(**values)
+
+    def with_edits(self: _AnyFrame) -> _AnyFrame:
+        """Return the frame with the arrays that a user has written into, in place of what they were computed from."""
+        lazy = {name: value for name, value in vars(self).items() if isinstance(value, LazyArray)}
+        return self.replace(**{name: value.array for name, value in lazy.items() if value.is_edited})
+
+
+Frame.image = lazy_field("image")
 
 
 class Presentation(NamedTuple):

@@ -15,8 +15,11 @@ from numpy.typing import NDArray
 from isomer.errors import MissingPackageError
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
+from isomer.media.lazy import lazy_field
+from isomer.media.matte import Matte, SoftAlpha, to_alpha
 from isomer.object_names import CATEGORY_IDS
 from isomer.options import VideoOptions
+from isomer.spool import probability_to_uint8
 
 if TYPE_CHECKING:
     from supervision import Detections  # type: ignore[import-not-found, unused-ignore]
@@ -42,14 +45,16 @@ class SegmentedFrame(Frame):
     def from_frame(
         cls,
         frame: Frame,
-        probability: NDArray[np.float32],
+        probability: NDArray[np.float32] | Matte,
         labels: LabelMap | None = None,
-        alpha: NDArray[np.float32] | None = None,
+        alpha: NDArray[np.float32] | SoftAlpha | None = None,
     ) -> SegmentedFrame:
         """Return a frame with its maps; what is transparent in the input is no object."""
-        if frame.input_alpha is not None and frame.input_alpha.shape == probability.shape:
-            is_visible = frame.input_alpha > 0
-            probability, labels = probability * is_visible, None if labels is None else labels * is_visible
+        if frame.input_alpha is not None:
+            probability = probability.compute() if isinstance(probability, Matte) else probability
+            if frame.input_alpha.shape == probability.shape:
+                is_visible = frame.input_alpha > 0
+                probability, labels = probability * is_visible, None if labels is None else labels * is_visible
         return cls(**{**vars(frame), "probability": probability, "labels": labels, "alpha": alpha})
 
     @classmethod
@@ -74,7 +79,24 @@ class SegmentedFrame(Frame):
 
     def mask(self, threshold: float = VideoOptions.threshold) -> NDArray[np.bool_]:
         """Return the mask, bool [H, W]: the pixels whose probability is at least `threshold`, in (0, 1)."""
-        return self.probability >= threshold
+        matte = self._find_matte(threshold)
+        return self.probability >= threshold if matte is None else matte > 127
+
+    def alpha_values(self, threshold: float = VideoOptions.threshold) -> NDArray[np.uint8]:
+        """Return the alpha of cutouts times 255, uint8 [H, W]: `alpha`, or else the probability around `threshold`."""
+        alpha = vars(self)["alpha"]
+        if isinstance(alpha, SoftAlpha) and not alpha.is_edited:
+            return alpha.alpha
+        if self.alpha is not None:
+            return probability_to_uint8(self.alpha)
+        matte = self._find_matte(threshold)
+        return to_alpha(self.probability, threshold) if matte is None else matte
+
+    def _find_matte(self, threshold: float) -> NDArray[np.uint8] | None:
+        """Return the alpha that the probability map stands for at a threshold, if it is known."""
+        matte = vars(self)["probability"]
+        is_known = isinstance(matte, Matte) and threshold == 0.5 and not matte.is_edited
+        return matte.alpha if is_known else None
 
     def label_map(self, threshold: float = VideoOptions.threshold) -> LabelMap:
         """Return `labels`; if objects are not told apart, the mask is object 1."""
@@ -109,3 +131,6 @@ class SegmentedFrame(Frame):
             class_id=np.array([CATEGORY_IDS.get(self.names.get(object_id, ""), 0) for object_id in ids], int),
             tracker_id=np.array(ids, int),
         )
+
+
+SegmentedFrame.probability, SegmentedFrame.alpha = lazy_field("probability"), lazy_field("alpha")

@@ -1,7 +1,4 @@
-"""Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object.
-
-No result depends on that of an earlier frame, so it does not matter where a stream begins.
-"""
+"""Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object."""
 
 from __future__ import annotations
 
@@ -16,6 +13,7 @@ from isomer.flow.correspondence import Correspondence
 from isomer.flow.motion_cues import CUES, compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, Window, to_logits, to_probability, touched_regions
+from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
@@ -47,8 +45,13 @@ class DetailRefiner:
         threads = max(usable_cores() // 2, 1)  # the other stages need the rest
         self._network = load_network("detail", runtime, threads=threads) if size else None
 
+    @property
+    def is_on(self) -> bool:
+        """Whether it changes maps."""
+        return self._network is not None
+
     def __call__(
-        self, image: NDArray[np.uint8], rough: Probability, neighbors: Sequence[Correspondence] = ()
+        self, image: DecodedImage | NDArray[np.uint8], rough: Probability, neighbors: Sequence[Correspondence] = ()
     ) -> Probability:
         """Return the refined map of an RGB image; all but the surroundings of its objects stays as it is.
 
@@ -56,13 +59,14 @@ class DetailRefiner:
         """
         if self._network is None:
             return rough
-        height, width = image.shape[:2]
+        image = as_decoded(image)
+        width, height = image.size
         columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
         refined, size = resize_map(rough, rows, columns), (self._side, self._side)
         for box in find_close_ups(rough >= 0.5):
             window = _to_window(box, refined.shape)
             rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
-            close_up, part = downscale(image[_to_window(rounded, (height, width))], size), refined[window]
+            close_up, part = image.resize(size, _to_window(rounded, (height, width))), refined[window]
             cues = _crop_cues(neighbors, rough, rounded, self._side // 2)
             inputs: dict[str, NDArray[Any]] = {
                 "image": close_up[None],

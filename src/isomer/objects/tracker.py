@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from itertools import count
 
 import cv2
@@ -174,7 +173,7 @@ def track_stream(frames: Iterable[tuple[SegmentedFrame, Flow | None]], threshold
     tracker = ObjectTracker()
     for frame, flow in frames:
         labels = tracker.step(frame.mask(threshold).view(np.uint8), flow, frame.image)
-        yield replace(frame, labels=labels)
+        yield frame.replace(labels=labels)
 
 
 def _resize_flow(flow: Flow, shape: tuple[int, ...]) -> Flow:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
 
 import cv2
 import numpy as np
@@ -46,7 +45,7 @@ class VideoObjects:
             labels = self.labels[position]
             if selected is not None:
                 labels = np.where(np.isin(labels, list(selected)), labels, 0).astype(np.uint8)
-            yield replace(frame, labels=upsample_labels(labels, frame.mask(threshold)), names=names)
+            yield frame.replace(labels=upsample_labels(labels, frame.mask(threshold)), names=names)
 
     def common_name(self, selected: Collection[int]) -> str | None:
         """Return the name of some objects if all have the same."""

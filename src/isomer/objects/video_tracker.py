@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Any
 
 import cv2
@@ -122,7 +121,7 @@ def track_objects(
         objects = tracker.track(add_backward_flow(frames))
         selected = objects.select(keep, drop)
         remaining = (
-            replace(frame, probability=objects.remove_unselected(position, frame.probability, selected))
+            frame.replace(probability=objects.remove_unselected(position, frame.probability, selected))
             for position, frame in enumerate(frames)
         )
         yield from objects.add_labels(remaining, threshold, selected)

@@ -5,13 +5,12 @@ from __future__ import annotations
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
-from dataclasses import replace
+from itertools import starmap
 from pathlib import Path
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.backward import BackwardFlow
 from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame, open_outputs
 from isomer.media.writing.stream import warn_if_empty, write_frames
 from isomer.objects.tracked_object import LazyMaps, MapSequence
@@ -19,10 +18,9 @@ from isomer.options import VideoOptions, parse_crop
 from isomer.pipeline.store import segment_to_results
 from isomer.prefetch import prefetch
 from isomer.results import Results
+from isomer.runtime import Runtime
 from isomer.segment import Segmenter
-from isomer.segment.edges.stream import refine_edges
-from isomer.segment.key_frames import Prediction
-from isomer.segment.segmenter import upsample_predictions
+from isomer.segment.edges import EdgeRefiner
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
 SegmentedFrames = Generator[SegmentedFrame, None, None]
@@ -78,23 +76,24 @@ def read_results(
     frames: Iterable[Frame], results: Results, options: VideoOptions, on_frame: Callable[[], object] = lambda: None
 ) -> SegmentedFrames:
     """Yield the segmented frames of a video from its results; the arguments are those of `segment_frames`."""
-    maps, starts = select_maps(results, options), {0, *results.cuts}
+    maps = select_maps(results, options)
     selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
-
-    def read() -> Iterator[Prediction]:
-        estimate_flow = BackwardFlow() if options.edges == "matte" else None
-        for position, (frame, values) in enumerate(zip(frames, maps, strict=True)):
-            flow = estimate_flow(frame, position in starts) if estimate_flow else None
-            yield Prediction(frame, probability_from_uint8(values), flow)
-
     window = None if options.crop is None else parse_crop(str(options.crop))
-    segmented: Iterator[SegmentedFrame] = (
-        frame for frame, _ in refine_edges(upsample_predictions(read()), options.edges, window)
-    )
+    edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
+    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window, options.preset_values.size)
+
+    def refine(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
+        if not results.has_old_edges or options.edges == "map":
+            return refine_edges(frame, values)
+        from isomer._legacy.edges import restore_old_edges
+
+        return restore_old_edges(refine_edges(frame, values), values, window)
+
+    segmented: Iterator[SegmentedFrame] = starmap(refine, zip(frames, maps, strict=True))
     if options.objects or options.names:
         segmented = results.objects.add_labels(segmented, options.threshold, selected)
     elif selected and (name := results.objects.common_name(selected)):
-        segmented = (replace(frame, names={1: name}) for frame in segmented)
+        segmented = (frame.replace(names={1: name}) for frame in segmented)
     with closing(prefetch(segmented, options.ahead)) as stream:
         is_all_dropped = selected == set() and bool(results.objects.objects)
         if is_all_dropped:

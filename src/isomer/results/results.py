@@ -1,7 +1,7 @@
 """The results of a video on disk, in one layout for a temporary folder, a job, a shard and the zip of a project.
 
     frames.jsonl        [index, time] of each frame, a line each
-    results.json        threshold, cuts and steps; missing until the objects have IDs
+    results.json        threshold, kind of edges, cuts and steps; missing until the objects have IDs
     maps/00000.png      probability map of all objects times 255
     main/00000.png      the same without bystanders, for frames that have some
     objects/00000.png   object IDs, at the size of `isomer.objects.video_objects.tracking_size`
@@ -105,6 +105,7 @@ class Results:
         cuts: Positions at which a shot begins, without 0.
         steps: The result of the network, then each correction. Empty until the objects have IDs.
         undone: Steps that `redo` can restore, the next one first.
+        has_old_edges: Whether a version up to 0.3.0 made the results; they keep its edges, and so their masks.
     """
 
     _release: Callable[[], object]
@@ -124,6 +125,7 @@ class Results:
         self.cuts: list[int] = []
         self.steps: list[Step] = []
         self.undone: list[Step] = []
+        self.has_old_edges = False
         self._root = root
         self._release = lambda: None
         self._is_described = True  # whether the objects of the last step agree with its labels
@@ -158,6 +160,7 @@ class Results:
             state = json.loads((self._root / _STATE).read_bytes())
             self.threshold, self.cuts = float(state["threshold"]), [int(cut) for cut in state["cuts"]]
             self.steps, self.undone = ([Step.from_dict(step) for step in state[key]] for key in ("steps", "undone"))
+            self.has_old_edges = "edges" not in state
             self._is_described = self.steps[-1].is_complete if self.steps else True
         *lines, _unfinished = (self._root / _FRAMES).read_bytes().split(b"\n")
         self.frame_times = [FrameTime(int(index), float(time)) for index, time in map(json.loads, lines)]
@@ -404,7 +407,7 @@ class Results:
     def _format_state(self) -> bytes:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))
         state = {"threshold": self.threshold, "cuts": self.cuts, "steps": steps, "undone": undone}
-        return json.dumps(state).encode()
+        return json.dumps(state if self.has_old_edges else state | {"edges": "network"}).encode()
 
     def _store(self, name: str, data: bytes) -> None:
         # Not `atomic_path`, which searches the folder for abandoned files: here that would be once per frame.

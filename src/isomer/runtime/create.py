@@ -33,7 +33,12 @@ _log = logging.getLogger(__name__)
 
 
 def create_backend(
-    model: str | Path | Isomer, name: str = "auto", device: str = "auto", workers: int = 1, precision: str = "float"
+    model: str | Path | Isomer,
+    name: str = "auto",
+    device: str = "auto",
+    workers: int = 1,
+    precision: str = "float",
+    threads: int | None = None,
 ) -> Backend:
     """Load a model into a backend.
 
@@ -47,6 +52,7 @@ def create_backend(
         workers: Maximum number of batches to compute in parallel.
         precision: One of `isomer.options.PRECISIONS`. With `int8`, OpenVINO uses 8-bit integers if the model has such a
             file and the processor is from Intel or AMD.
+        threads: Number of OpenVINO's threads on the processor; by default one per core.
 
     Raises:
         InputError: The model, backend or device does not exist.
@@ -58,10 +64,10 @@ def create_backend(
     if name == "auto":
         name = _fastest(model, device)
         _log.debug("backend: %s", name)
-    return _load(model, Runtime(name, device, precision), workers)
+    return _load(model, Runtime(name, device, precision), workers, threads)
 
 
-def _load(model: str | Path | Isomer, runtime: Runtime, workers: int) -> Backend:
+def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: int | None) -> Backend:
     if runtime.backend == "torch":
         require("backend torch", "torch", "torch", "safetensors")
         from isomer.runtime.pytorch import TorchBackend
@@ -74,11 +80,11 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int) -> Backend
         choices = " or ".join(["cpu", *devices])
         problem = f"not available in {runtime.backend} here; use {choices}, or another backend"
         raise ArgumentError("device", runtime.device, problem)
-    on_cpu = _open(model, runtime.on_cpu(), workers)
+    on_cpu = _open(model, runtime.on_cpu(), workers, threads)
     return on_cpu if target.device == "cpu" else _DeviceBackend(model, target, on_cpu)
 
 
-def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1) -> Backend:
+def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1, threads: int | None = None) -> Backend:
     if target.backend == "onnx":
         from isomer.runtime.onnx import OnnxBackend
 
@@ -86,7 +92,7 @@ def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1) -> Back
     from isomer.runtime.openvino import OpenVINOBackend
 
     int8 = target.precision == "int8" and target.device == "cpu" and find_int8_graph(model)
-    return OpenVINOBackend(int8 or model, workers, target.device)
+    return OpenVINOBackend(int8 or model, workers, target.device, threads)
 
 
 class _DeviceBackend(Backend):

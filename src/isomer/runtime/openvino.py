@@ -32,12 +32,12 @@ class OpenVINOBackend(Backend):
     waits for another.
     """
 
-    def __init__(self, model: str | Path | Isomer, workers: int = 1, device: str = "cpu"):
+    def __init__(self, model: str | Path | Isomer, workers: int = 1, device: str = "cpu", threads: int | None = None):
         network, cache_folder = _load(model)
         self.stride = int(network.get_rt_info(_stride_key(network)).value)
         self.workers = min(workers, _MAX_WORKERS)
         # Compiles the network for one input shape, which is faster than dynamic shapes; takes options of OpenVINO too.
-        compile_for = self.compile = partial(_compile, network, cache_folder, device, self.workers)
+        compile_for = self.compile = partial(_compile, network, cache_folder, device, self.workers, threads)
 
         @lru_cache(maxsize=4)
         def compiled_for(shape: tuple[int, ...]) -> tuple[ov.CompiledModel, list[ov.InferRequest]]:
@@ -67,14 +67,24 @@ class OpenVINOBackend(Backend):
 
 
 def _compile(
-    network: ov.Model, cache_folder: Path | None, device: str, streams: int, shape: tuple[int, ...], **options: object
+    network: ov.Model,
+    cache_folder: Path | None,
+    device: str,
+    streams: int,
+    threads: int | None,
+    shape: tuple[int, ...],
+    **options: object,
 ) -> ov.CompiledModel:
     def reshape() -> ov.Model:
         model = network.clone()
         model.reshape({port: ov.PartialShape(list(shape)) for port in model.inputs})
         return model
 
-    settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()} if device == "cpu" else {}
+    settings: dict[str, object] = {}
+    if device == "cpu":
+        settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()}
+        if threads:
+            settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
     return compile_model(reshape, shape, device, settings | options, cache_folder)
 
 

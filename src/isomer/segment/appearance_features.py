@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import ANCHOR_INTERVAL, Flow
+from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import warp_backward
 from isomer.masks import Probability
@@ -19,12 +18,9 @@ from isomer.options import QualityPreset
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import load_network
-from isomer.segment.key_frames import KeyFrame
 from isomer.timing import timed
 
-_FADED = 0.7  # fraction of its evidence for the object below which an opinion that follows the flow is renewed
 _TRACE = 0.3  # probability in a map from which on the opinion has full weight
-_CERTAIN = 4  # logit from which on a cell has full evidence
 
 
 class Appearance(NamedTuple):
@@ -37,11 +33,6 @@ class Appearance(NamedTuple):
 
     logits: NDArray[np.float32]
     features: NDArray[np.float32]
-
-    @property
-    def evidence(self) -> float:
-        """Sum of the logits that speak for the object."""
-        return float(self.logits.clip(0, _CERTAIN).sum())
 
     def follow(self, correspondence: Correspondence) -> Appearance:
         """Return the same for another frame, given the correspondence from there to this one.
@@ -64,7 +55,7 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Appearance
 
 def load_appearance_network(runtime: Runtime = Runtime(), size: int = QualityPreset.appearance) -> AppearanceFunction:
     """Load the network for inputs of about `size`² pixels; raises MissingPackageError without the backend."""
-    run = load_network("appearance", runtime, threads=max(usable_cores() // 2, 1), is_static=False)
+    run = load_network("appearance", runtime, threads=max(usable_cores() // 2, 1))
 
     @timed("appearance")
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Appearance:
@@ -74,38 +65,6 @@ def load_appearance_network(runtime: Runtime = Runtime(), size: int = QualityPre
         return Appearance(quarters.transpose(0, 2, 1, 3).reshape(2 * rows, 2 * columns), patches[0, ..., 4:].copy())
 
     return compute
-
-
-def add_second_opinion(
-    key_frames: Iterable[tuple[KeyFrame, Probability]],
-    compute: AppearanceFunction,
-    features: deque[NDArray[np.float32]] | None = None,
-) -> Iterator[tuple[KeyFrame, Probability]]:
-    """Yield the key frames with the logits of the appearance network added to their maps.
-
-    The network is slow, so its result follows the flow until too much of it has faded. It also runs at every anchor, so
-    that the shards of a video have the same maps.
-
-    Args:
-        key_frames: Key frames from the start of a stream, each with its probability map.
-        compute: Runs the network.
-        features: Gets the features of each key frame.
-    """
-    appearance: Appearance | None = None
-    position, needed = -1, 0.0
-    for key_frame, probability in key_frames:
-        position += len(key_frame.flows)  # one for each frame since the key frame before
-        interval = key_frame.interval if position % ANCHOR_INTERVAL else None
-        appearance = appearance.follow(interval.backward) if appearance and interval else None
-        if appearance is None or appearance.evidence < needed:
-            assert key_frame.network_input is not None
-            images, flows = key_frame.network_input
-            appearance = compute(images[0], flows[0])
-            needed = _FADED * appearance.evidence
-        if features is not None:
-            features.append(appearance.features)
-        yield key_frame, add_logits(probability, appearance.logits)
-        del key_frame, interval  # their frames may be large
 
 
 def _resize_flow(flow: Flow, height: int, width: int) -> Flow:

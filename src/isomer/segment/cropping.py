@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
+import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
-from isomer.flow.warp import place_map, resize_map
 from isomer.masks import Window
 from isomer.media import Frame
-from isomer.segment.key_frames import Prediction
+from isomer.segment.key_frames import FrameMaps
 
 
 @dataclass(frozen=True)
@@ -35,21 +36,28 @@ def crop_frames(frames: Iterable[Frame], window: Window) -> Iterator[Frame]:
     """
     rows, columns = window
     for frame in frames:
-        height, width = frame.image.shape[:2]
+        width, height = frame.size
         if rows.stop > height or columns.stop > width:
             requested = f"{columns.start},{rows.start},{columns.stop - columns.start},{rows.stop - rows.start}"
             raise ArgumentError("crop", requested, f"must be inside the frame, which has {width}x{height} pixels")
-        image = np.ascontiguousarray(frame.image[window])
+        image = frame.decoded.crop(window)
         yield CroppedFrame(**{**vars(frame), "image": image, "whole": frame})
         del frame, image  # large frames fill the memory
 
 
-def restore_prediction(prediction: Prediction, window: Window) -> Prediction:
-    """Return the prediction of the whole frame from that of its part; the rest is certainly background."""
-    whole = _whole_frame(prediction.frame)
-    rows, columns = window
-    part = resize_map(prediction.probability, rows.stop - rows.start, columns.stop - columns.start)
-    return Prediction(whole, place_map(part, window, whole.image.shape[:2]), prediction.flow)
+def restore_maps(maps: FrameMaps, window: Window) -> FrameMaps:
+    """Return the maps of the whole frame from those of its part; the rest is certainly background."""
+    whole = _whole_frame(maps.frame)
+
+    def place(values: NDArray[np.uint8]) -> NDArray[np.uint8]:
+        placed = np.zeros(whole.size[::-1], np.uint8)
+        placed[window] = cv2.resize(values, maps.frame.size)
+        return placed
+
+    main_values = place(maps.main_values)
+    return FrameMaps(
+        whole, main_values if maps.values is maps.main_values else place(maps.values), main_values, maps.flow
+    )
 
 
 class WholeBackwardFlow(BackwardFlow):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
 from isomer.media import Frame
+from isomer.media.images.decoded import YUVImage
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -63,32 +63,36 @@ def _read_capture(capture: cv2.VideoCapture) -> Iterator[NDArray[np.uint8]]:
 
 
 def _validate_each(frames: Iterator[AnyFrame]) -> Iterator[Frame]:
-    shape = None
+    size = None
     count = 0
     for item in frames:
-        name = f"frames[{count}]"
-        image: object = item.image if isinstance(item, Frame) else item
-        if hasattr(image, "__array_interface__"):  # Pillow has it, PyTorch has not
-            image = np.asarray(image)
-        if not isinstance(image, np.ndarray):
-            raise InputError(
-                f"{name}: an object of type {type(image).__name__}; {_EXPECTED}, such as np.asarray(image)"
-            )
-        if problem := _find_problem(image):
-            raise InputError(f"{name}: {problem}")
-        if shape is not None and image.shape != shape:
-            raise InputError(f"{name}: {_format_shape(image)}, but the frames before are {list(shape)}; pass one size")
-        shape = image.shape
-        copied = np.array(image, np.uint8, order="C")
-        if isinstance(item, Frame):
-            frame = replace(item, image=copied)
-        else:
-            frame = Frame(count, copied, float(count), f"{count:05d}")
+        frame = _copy_frame(item, count)
+        del item  # large frames fill the memory
+        if size is not None and frame.size != size:
+            shapes = [[height, width, 3] for width, height in (frame.size, size)]
+            raise InputError(f"frames[{count}]: {shapes[0]}, but the frames before are {shapes[1]}; pass one size")
+        size = frame.size
         count += 1
-        del item, image  # large frames fill the memory
         yield frame
     if count < 2:
         raise InputError(f"frames: {'only one' if count else 'none'}; motion needs at least two")
+
+
+def _copy_frame(item: AnyFrame, position: int) -> Frame:
+    if isinstance(item, Frame) and isinstance(decoded := item.decoded, YUVImage) and not decoded.is_edited:
+        return item.replace(image=YUVImage(decoded.planes, decoded.coding))  # users do not write into planes
+    name = f"frames[{position}]"
+    image: object = item.image if isinstance(item, Frame) else item
+    if hasattr(image, "__array_interface__"):  # Pillow has it, PyTorch has not
+        image = np.asarray(image)
+    if not isinstance(image, np.ndarray):
+        raise InputError(f"{name}: an object of type {type(image).__name__}; {_EXPECTED}, such as np.asarray(image)")
+    if problem := _find_problem(image):
+        raise InputError(f"{name}: {problem}")
+    copied = np.array(image, np.uint8, order="C")
+    if isinstance(item, Frame):
+        return item.replace(image=copied)
+    return Frame(position, copied, float(position), f"{position:05d}")
 
 
 def _find_problem(image: NDArray[np.generic]) -> str:

@@ -8,15 +8,13 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import Flow
+from isomer.flow import ANCHOR_INTERVAL, Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
-from isomer.flow.interpolation import interpolate
 from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.segment.network_input import NetworkInput, PreparedFrame
 from isomer.spool import probability_from_uint8
-from isomer.timing import timed_items
 
 
 class KeyFrame(NamedTuple):
@@ -27,7 +25,8 @@ class KeyFrame(NamedTuple):
         network_input: Input of the network; None where the probability map is known.
         interval: Intermediate frames since the key frame before; None at the start of a shot.
         flows: Flow to the frame before, of each intermediate frame and of the key frame.
-        to_next: Correspondence to the next key frame of the shot, once `add_neighbors` has waited for that.
+        to_next: Correspondence to the next key frame of the shot, once `add_next` has waited for that.
+        is_anchor: Whether the memory starts anew here, see `isomer.flow.ANCHOR_INTERVAL`.
     """
 
     frame: Frame
@@ -35,6 +34,7 @@ class KeyFrame(NamedTuple):
     interval: KeyFrameInterval | None
     flows: list[Flow | None]
     to_next: Correspondence | None = None
+    is_anchor: bool = False
 
 
 class Prediction(NamedTuple):
@@ -83,31 +83,11 @@ def group_by_key_frame(
     """
     between: list[Frame] = []
     flows: list[Flow | None] = []
-    for frame, is_key, starts_shot, network_input in frames:
+    for position, (frame, is_key, starts_shot, network_input) in enumerate(frames):
         flows.append(backward_flow(frame, starts_shot) if backward_flow else None)
         if is_key:
             interval = matcher(between, frame, starts_shot) if matcher else None
-            yield KeyFrame(frame, network_input, interval, flows)
+            yield KeyFrame(frame, network_input, interval, flows, is_anchor=position % ANCHOR_INTERVAL == 0)
             between, flows = [], []
         else:
             between.append(frame)
-
-
-def interpolate_frames(
-    key_frames: Iterable[tuple[KeyFrame, Probability]],
-) -> Iterator[tuple[Prediction, list[Correspondence]]]:
-    """Yield the probability maps of all frames, each with its correspondences to the key frames before and after it."""
-    previous = np.empty(0, np.float32)
-    for key_frame, probability in key_frames:
-        *flows, key_flow = key_frame.flows
-        neighbors = [key_frame.to_next] if key_frame.to_next else []
-        if key_frame.interval:
-            neighbors.append(key_frame.interval.backward)
-            maps = timed_items("interpolation", interpolate(previous, probability, key_frame.interval.between))
-            yield from (
-                (Prediction(*item, flow), [between.to_before, between.to_after])
-                for item, flow, between in zip(maps, flows, key_frame.interval.between, strict=True)
-            )
-        yield Prediction(key_frame.frame, probability, key_flow), neighbors
-        previous = probability
-        del key_frame  # its frames may be large

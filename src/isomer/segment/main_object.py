@@ -14,9 +14,9 @@ _DISTANCE = 0.75  # from the largest region, in square roots of its area, within
 
 
 def keep_main_object(probability: Probability) -> Probability:
-    """Return the map without the regions of other objects.
+    """Return the map without the regions of other objects; the same array if it has none.
 
-    Each frame is decided on its own, so the result does not depend on where a stream begins.
+    The stream passes the averages of its key frames, so the certainty of a region is that along its shot.
     """
     return remove_regions(probability, _find_others(probability))
 

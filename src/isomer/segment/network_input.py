@@ -10,9 +10,9 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import Flow, FlowEstimator, FrameMotion, flow_to_image, select_key_frames
+from isomer.flow import Flow, FlowEstimator, flow_to_image, select_key_frames
 from isomer.media import Frame
-from isomer.media.images.resize import downscale, network_size, resize_image
+from isomer.media.images.resize import network_size, resize_image
 from isomer.options import QualityPreset
 from isomer.timing import timed
 
@@ -65,8 +65,13 @@ class InputBuilder:
         """Yield all frames of a video, key frames with their network input."""
         for motion in self._select_key_frames(frames, self._estimate):
             is_key = bool(motion.flows)
-            network_input = self._create_input(motion) if is_key else None
+            network_input = self._create_input(motion.frame, motion.flows) if is_key else None
             yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)
+
+    def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
+        """Return the network input of a frame that has no later one yet; `earlier` may be the frame itself."""
+        flow = -self._estimate(frame, earlier)
+        return self._create_input(frame, (flow, flow))
 
     def network_size(self, width: int, height: int) -> tuple[int, int]:
         """Return the size (width, height) of the network input for frames of this size."""
@@ -78,13 +83,12 @@ class InputBuilder:
             return self._estimator(source, target)
 
     @timed("resize")
-    def _create_input(self, motion: FrameMotion) -> NetworkInput:
-        height, width = motion.frame.image.shape[:2]
-        size = self.network_size(width, height)
-        image = downscale(motion.frame.image, size)
-        images, flows = [image], [motion.flows[0]]
+    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
+        size = self.network_size(*frame.size)
+        image = frame.decoded.resize(size)
+        images, flows = [image], [estimated[0]]
         if self._views > 1:
-            forward, backward = motion.flows
+            forward, backward = estimated
             images = [image, np.ascontiguousarray(image[:, ::-1])] * 2
             flows = [forward, mirror_flow(backward), backward, mirror_flow(forward)]
         with timed("flow colours"):

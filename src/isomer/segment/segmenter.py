@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
@@ -12,13 +13,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.errors import InputError
-from isomer.flow import Flow, FlowEstimator, create_flow
+from isomer.flow import ANCHOR_INTERVAL, FlowEstimator, create_flow
 from isomer.flow.backward import BackwardFlow
-from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
-from isomer.flow.warp import resize_map
+from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
@@ -27,24 +26,27 @@ from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
 from isomer.option_group import document_options, get_options
 from isomer.options import MIN_APPEARANCE, SegmenterOptions, VideoOptions, parse_crop
-from isomer.prefetch import Stages
+from isomer.prefetch import Stages, prefetch
 from isomer.runtime import Backend, Runtime, create_backend
 from isomer.runtime.machine import usable_cores
-from isomer.segment.appearance_features import add_second_opinion, load_appearance_network
-from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_prediction
-from isomer.segment.edges.stream import refine_edges
+from isomer.segment.appearance_features import load_appearance_network
+from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_maps
+from isomer.segment.edges import EdgeRefiner
 from isomer.segment.first_pass import FirstPass
 from isomer.segment.fork_guard import check_process
+from isomer.segment.frame_maps import fill_frames
 from isomer.segment.frames import open_capture, validate_frames
 from isomer.segment.inference import BatchRunner
-from isomer.segment.key_frames import FrameMaps, KeyFrame, Prediction, group_by_key_frame, interpolate_frames
+from isomer.segment.key_frames import FrameMaps, KeyFrame, Prediction, group_by_key_frame
+from isomer.segment.live import Request, follow_live
 from isomer.segment.main_object import keep_main_object
+from isomer.segment.memory import Memory
 from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFrame
-from isomer.segment.parking import FrameParking, takes_small_frames
-from isomer.segment.smoothing import add_neighbors, smooth
+from isomer.segment.parking import FrameParking
+from isomer.segment.smoothing import add_next, smooth
 from isomer.segment.still_frames import settle_maps
 from isomer.spool import probability_to_uint8
-from isomer.timing import timed, timed_items
+from isomer.timing import timed_items
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
@@ -94,9 +96,10 @@ class Segmenter:
         check_process()
         preset = options.preset_values
         self.runtime = Runtime.from_options(options)
-        workers = max(usable_cores() // 2, 1) if ahead else 1  # each takes 40 MB, and half a second to load
         if isinstance(backend, str):
-            self._backend = create_backend(preset.model, backend, device, workers, preset.precision)
+            # Beside other networks it leaves them cores: threads that wait for a busy one waste their own.
+            threads = max(usable_cores() // 2, 1) if preset.detail or preset.appearance else None
+            self._backend = create_backend(preset.model, backend, device, 1, preset.precision, threads)
         else:  # it runs the main network only
             self._backend = backend
         estimator = create_flow(preset.flow, self.runtime) if isinstance(preset.flow, str) else preset.flow
@@ -108,8 +111,9 @@ class Segmenter:
             self._compute_appearance = load_appearance_network(self.runtime, side)
         self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset
-        self._edges = edges
         self._window = None if crop is None else parse_crop(str(crop))
+        self._refine_edges = EdgeRefiner(edges, self.runtime, self._window, preset.size)
+        self._takes_small_frames = isinstance(preset.flow, str)  # the estimators of users may need all pixels
         self._ahead = ahead
 
     def __call__(self, frames: Frames, object_threshold: float | None = None) -> Generator[SegmentedFrame, None, None]:
@@ -126,10 +130,19 @@ class Segmenter:
             InputError: The frames or the threshold are invalid, the frames cannot be read again, or this process is a
                 fork. An invalid later frame raises when it is reached.
         """
+        has_objects = _check_threshold(object_threshold)
+        stream = self.predict_stored_maps(frames, flow=has_objects, bystanders=has_objects)
+        return self._segment(stream, object_threshold, min(self._ahead, 1))
+
+    def live(self, frames: Frames, object_threshold: float | None = None) -> Generator[SegmentedFrame, None, None]:
+        """Yield each frame of a camera at once, with the networks' newest result, moved along the flow.
+
+        The networks run in another thread and skip frames, so fast limbs can lag and two runs differ. The arguments
+        are those of a call of the segmenter. `max_step`, `smoothing`, `passes`, `batch` and `ahead` have no effect.
+        """
         check_process()
-        if object_threshold is not None:
-            get_options(VideoOptions)["threshold"].check("object_threshold", object_threshold)
-        return self._segment(self._open_passes(frames), object_threshold)
+        stream = self._predict_live(self._read(open_capture(frames)), _check_threshold(object_threshold))
+        return self._segment(stream, object_threshold, ahead=0)
 
     def predict_stored_maps(
         self, frames: Frames, *, flow: bool = True, bystanders: bool = True
@@ -165,6 +178,7 @@ class Segmenter:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
         self._refiner.warm_up()
+        self._refine_edges.warm_up()
         if self._compute_appearance:
             blank = np.zeros((*self._inputs.network_size(width, height)[::-1], 3), np.uint8)
             self._compute_appearance(blank, blank)
@@ -185,65 +199,75 @@ class Segmenter:
         return validated if self._window is None else crop_frames(validated, self._window)
 
     def _segment(
-        self, passes: list[Iterator[Frame]], object_threshold: float | None
+        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int
     ) -> Generator[SegmentedFrame, None, None]:
-        needs_flow = object_threshold is not None or self._edges == "matte"
-        with closing(self._predict(passes, needs_flow, bystanders=object_threshold is not None)) as maps:
-            predictions = map(FrameMaps.to_prediction, maps)
-            segmented = refine_edges(upsample_predictions(predictions), self._edges, self._window)
+        refined = ((self._refine_edges(maps.frame, maps.values), maps.flow) for maps in stream)
+        with closing(stream), closing(prefetch(refined, ahead)) as segmented:
             if object_threshold is None:
                 yield from map(itemgetter(0), segmented)
             else:
                 yield from track_stream(segmented, object_threshold)
+
+    def _predict_live(self, frames: Iterator[Frame], objects: bool) -> Generator[FrameMaps, None, None]:
+        memory, age = Memory(self._compute_appearance, self._preset.key_interval), 0
+        backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
+
+        def predict(request: Request) -> Probability:
+            nonlocal age
+            frame, earlier, backward, distance = request
+            age = age + distance if backward and age + distance < ANCHOR_INTERVAL else 0
+            inputs = self._inputs.create_input(frame, earlier)
+            rough = memory.update(
+                inputs, lambda: self._runner.predict([inputs])[0], backward if age else None, distance
+            )
+            neighbors = [backward] if backward else []
+            return self._refiner(frame.decoded, rough if objects else keep_main_object(rough), neighbors)
+
+        def to_maps(frame: Frame, probability: Probability, starts_shot: bool) -> FrameMaps:
+            values = probability_to_uint8(probability)
+            return FrameMaps(frame, values, values, backward_flow(frame, starts_shot) if objects else None)
+
+        with closing(follow_live(frames, predict, KeyFrameMatcher(self._preset.size))) as followed:
+            yield from self._restore(settle_maps(starmap(to_maps, followed)))
+
+    def _restore(self, stream: Iterator[FrameMaps]) -> Iterator[FrameMaps]:
+        """Return the maps of whole frames."""
+        return stream if self._window is None else map(partial(restore_maps, window=self._window), stream)
 
     def _predict(
         self, passes: list[Iterator[Frame]], needs_flow: bool, bystanders: bool
     ) -> Generator[FrameMaps, None, None]:
         frames = passes[0]
         first = next(frames)
-        is_large = first.image.size > 3 * LARGE_FRAME  # then only reading works ahead
-        ahead = 0 if is_large else self._ahead
-        if first.image.size > 3 * HD_FRAME:  # each key frame that waits holds the frames before it
-            ahead = (ahead + 1) // 2
+        pixels = math.prod(first.size)
+        ahead = (self._ahead + 1) // 2 if pixels > HD_FRAME else self._ahead  # a key frame holds the frames before it
         with Stages(ahead) as stages:
-            frames, parking = chain_frames([first], frames), None
+            frames = chain_frames([first], frames)
+            fetch: Callable[[Frame], Frame] = Frame.replace
             del first
-            # SAM 2 and the estimators of users read the frames that wait at full size.
-            if is_large and len(passes) == 1 and takes_small_frames(self._preset.flow):
+            if pixels > LARGE_FRAME and len(passes) == 1 and self._takes_small_frames:  # SAM 2 needs all pixels
                 parking = stages.enter_context(closing(FrameParking(self._preset.size)))
-                frames = map(parking.park, frames)
-            frames = stages.prefetch(frames, min(self._ahead, 1) if is_large else self._ahead)
+                frames, fetch = map(parking.park, frames), parking.fetch
+            elif pixels > LARGE_FRAME:
+                stages.ahead = 0
+            frames = stages.prefetch(frames, min(self._ahead, 1) if pixels > LARGE_FRAME else self._ahead)
             if len(passes) == 1:
-                key_frames = stages.prefetch(self._group(self._inputs.prepare(frames), needs_flow))
-                maps = self._run(key_frames, stages)
+                key_frames = self._group(self._inputs.prepare(frames), needs_flow)
+                if pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
+                    key_frames = stages.prefetch(key_frames)
+                key_maps = stages.prefetch(self._run(key_frames))
             else:
                 first_pass = stages.enter_context(FirstPass())
                 with Stages(stages.ahead) as first_stages:
                     recorded = first_pass.record(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
-                    first_pass.learn(first_stages.prefetch(self._run(key_frames, first_stages, first_pass)))
+                    first_pass.learn(first_stages.prefetch(self._run(key_frames, first_pass)))
                 is_redrawn = len(passes) == 3
                 stored = first_pass.redrawn_maps(passes[1], self.runtime) if is_redrawn else first_pass.cleaned_maps()
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
-                maps = map(itemgetter(0, 1), add_neighbors(zip(key_frames, stored, strict=True)))
-            refined = starmap(partial(self._refine, bystanders, parking), interpolate_frames(maps))
-            yield from stages.prefetch(settle_maps(refined))
-
-    @timed("detail")
-    def _refine(
-        self, bystanders: bool, parking: FrameParking | None, rough: Prediction, neighbors: Sequence[Correspondence]
-    ) -> FrameMaps:
-        frame = parking.fetch(rough.frame) if parking else rough.frame
-
-        def refine(probability: Probability) -> tuple[Frame, NDArray[np.uint8]]:
-            refined = Prediction(frame, self._refiner(frame.image, probability, neighbors), None)
-            whole = refined if self._window is None else restore_prediction(refined, self._window)
-            return whole.frame, probability_to_uint8(whole.probability)
-
-        main = keep_main_object(rough.probability)
-        whole_frame, main_values = refine(main)
-        values = refine(rough.probability)[1] if bystanders and main is not rough.probability else main_values
-        return FrameMaps(whole_frame, values, main_values, rough.flow)
+                key_maps = map(itemgetter(0, 1), add_next(zip(key_frames, stored, strict=True)))
+            maps = self._restore(settle_maps(fill_frames(key_maps, self._refiner, bystanders, fetch)))
+            yield from stages.prefetch(maps, min(self._ahead, 1) if pixels > LARGE_FRAME else 2 * self._ahead)
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
         preset = self._preset
@@ -254,24 +278,28 @@ class Segmenter:
         return timed_items("matching", group_by_key_frame(frames, matcher, backward_flow if needs_flow else None))
 
     def _run(
-        self, key_frames: Iterator[KeyFrame], stages: Stages, first_pass: FirstPass | None = None
+        self, key_frames: Iterator[KeyFrame], first_pass: FirstPass | None = None
     ) -> Iterator[tuple[KeyFrame, Probability]]:
         """Yield the key frames with their smoothed probability maps."""
-        maps = timed_items("network", self._runner.run(key_frames, self._backend.workers if stages.ahead else 1))
-        if self._compute_appearance:
-            maps = add_second_opinion(maps, self._compute_appearance, first_pass.features if first_pass else None)
+        memory = Memory(self._compute_appearance, self._preset.key_interval)
+
+        def update(key_frame: KeyFrame, predict: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
+            assert key_frame.network_input is not None
+            backward = key_frame.interval.backward if key_frame.interval and not key_frame.is_anchor else None
+            probability = memory.update(key_frame.network_input, predict, backward, len(key_frame.flows))
+            if first_pass and memory.appearance:
+                first_pass.features.append(memory.appearance.features)
+            return key_frame, probability
+
+        maps = starmap(update, self._runner.run(key_frames))
         return smooth(maps, self._preset.smoothing) if self._preset.smoothing else maps
 
 
-def upsample_predictions(predictions: Iterable[Prediction]) -> Iterator[tuple[SegmentedFrame, Flow | None]]:
-    """Yield segmented frames with probability maps of the frame's size, each with the flow to the frame before."""
-
-    @timed("upsample")
-    def upsample(prediction: Prediction) -> tuple[SegmentedFrame, Flow | None]:
-        frame, probability, flow = prediction
-        return SegmentedFrame.from_frame(frame, resize_map(probability, *frame.image.shape[:2])), flow
-
-    return map(upsample, predictions)
+def _check_threshold(object_threshold: float | None) -> bool:
+    """Return whether objects are tracked."""
+    if object_threshold is not None:
+        get_options(VideoOptions)["threshold"].check("object_threshold", object_threshold)
+    return object_threshold is not None
 
 
 def _convert(

@@ -6,7 +6,9 @@ from collections.abc import Iterable, Iterator
 
 import numpy as np
 
+from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.cuts import is_blank, is_repeated
+from isomer.media import Frame
 from isomer.segment.key_frames import FrameMaps
 
 
@@ -17,12 +19,18 @@ def settle_maps(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
     stands still.
     """
     held: FrameMaps | None = None  # the first of the equal frames, so that a slow change adds up
-    for maps in frames:
-        if is_blank(maps.frame.image):
+    for position, maps in enumerate(frames):
+        held = held if position % ANCHOR_INTERVAL else None  # a shard does not know where it began
+        if is_blank(maps.frame.decoded):
             empty = np.zeros_like(maps.values)
             yield maps._replace(values=empty, main_values=empty)
-        elif held and is_repeated(held.frame.image, maps.frame.image):
+        elif held and _shows_the_same(held.frame, maps.frame):
             yield maps._replace(values=held.values, main_values=held.main_values)
         else:
             held = maps
             yield maps
+
+
+def _shows_the_same(first: Frame, second: Frame) -> bool:
+    planes, others = first.decoded.planes, second.decoded.planes
+    return len(planes) == len(others) and all(map(is_repeated, planes, others))

@@ -40,14 +40,13 @@ def render_picture(folder: Path, limits: Limits, position: int, options: VideoOp
 def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:
     """Return a frame as in the output format `cutouts`, PNG."""
     results = Results.open(job_results(folder))
-    first = max(position - (options.edges == "matte"), results.shot_at(position).start)  # a matte needs the one before
     with shorten_paths(folder), Results() as excerpt, warnings.catch_warnings():
         warnings.simplefilter("ignore")  # that this frame is empty
         source, maps = open_upload(folder, limits), select_maps(results, options)
-        for other in range(first, position + 1):
-            excerpt.append(results.frame_times[other], maps[other])
+        excerpt.append(results.frame_times[position], maps[position])
+        excerpt.has_old_edges = results.has_old_edges
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
-        *_, frame = read_results(read_frames(source, first, position + 1), excerpt, edges)
+        [frame] = read_results(read_frames(source, position, position + 1), excerpt, edges)
         return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))
 
 

@@ -11,9 +11,9 @@ import math
 import zlib
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from fractions import Fraction
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import groupby, starmap
 from pathlib import Path
 from typing import TypeVar
@@ -28,7 +28,6 @@ from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
 from isomer.files import FileTransaction, atomic_path
-from isomer.flow.warp import resize_map
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
 from isomer.media.frame import Source, display_size, get_audio
 from isomer.media.images.files import encode_image
@@ -38,7 +37,7 @@ from isomer.media.writing.video import open_h264
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
 from isomer.prefetch import Stages
-from isomer.segment.edges.refinement import EdgeRefiner
+from isomer.segment.edges import EdgeRefiner
 from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
 from isomer.serve.worker_process import Report
 from isomer.spool import probability_from_uint8, probability_to_uint8
@@ -155,10 +154,11 @@ def preview_size(source: Source) -> tuple[int, int]:
 def render_preview(frame: Frame, source: Source, values: NDArray[np.uint8], edges: str) -> SegmentedFrame:
     """Return a segmented frame of the preview's size, with refined edges unless they are `map`, never a matte."""
     image = _resize(frame.image, preview_size(source))
-    probability = resize_map(probability_from_uint8(values), *image.shape[:2])
-    if edges != "map":
-        probability = EdgeRefiner(image, probability).refined()
-    return SegmentedFrame.from_frame(replace(frame, image=image, load_image16=None), probability)
+    refine_edges = _get_refiner("map" if edges == "map" else "refined")
+    return refine_edges(frame.replace(image=image, load_image16=None), values)
+
+
+_get_refiner = cache(EdgeRefiner)
 
 
 class Preview:

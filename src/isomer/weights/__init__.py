@@ -104,6 +104,7 @@ NETWORKS = {
             256,
             ("float32", "int8"),
         ),
+        NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx",), 384),
         NetworkSpec(
             "appearance",
             "keeps objects whole",

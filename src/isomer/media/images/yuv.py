@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
+from functools import cache
+from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
@@ -10,38 +11,101 @@ from av import VideoFrame
 from av.video.plane import VideoPlane
 from numpy.typing import NDArray
 
-from isomer.media.frame import Pixels
+Planes = list[NDArray[np.uint8]]
+"""Luma [H, W], blue and red chroma [H / 2, W / 2] and maybe alpha [H, W]; contiguous, and BT.709 with limited range
+unless a `Coding` comes with them."""
 
-_LUMA = np.array([0.2126, 0.7152, 0.0722])  # weights of red, green and blue in BT.709
-_CHROMA = [(np.eye(3)[color] - _LUMA) / (1 - _LUMA[color]) for color in (2, 0)]  # blue, then red, in [-1, 1]
-_TO_YUV = np.array([[*_LUMA * 219 / 255, 16], *([*row * 112 / 255, 128] for row in _CHROMA)])
+_WEIGHTS = {1: (0.2126, 0.0722), 4: (0.3, 0.11), 5: (0.299, 0.114), 6: (0.299, 0.114), 7: (0.212, 0.087)}
+_WEIGHTS[9] = 0.2627, 0.0593
+"""Weights of red and blue in luma, by the number of the matrix in ITU-T H.273."""
 _GRAY_TO_LUMA = np.linspace(16, 235, 256).round().astype(np.uint8)
 _ROWS = 64  # converted at once, so that they stay in the processor's cache
 
 
-def to_yuv420(image: Pixels) -> VideoFrame:
-    """Convert an 8-bit gray, RGB or RGBA image with even sides to `yuv420p` or `yuva420p`: BT.709, limited range."""
+class Coding(NamedTuple):
+    """How planes store RGB."""
+
+    matrix: int = 1  # number in ITU-T H.273
+    is_full_range: bool = False
+
+    @property
+    def luma_range(self) -> tuple[int, int]:
+        """Luma of black and of white."""
+        return (0, 255) if self.is_full_range else (16, 235)
+
+
+@cache
+def to_yuv_matrix(coding: Coding) -> NDArray[np.float64]:
+    """Return the matrix from (R, G, B, 1) to (Y, U, V, 1), [4, 4]."""
+    red, blue = _WEIGHTS[coding.matrix]
+    luma, (black, white) = np.array([red, 1 - red - blue, blue]), coding.luma_range
+    reach = 0.5 if coding.is_full_range else 112 / 255
+    chroma = ([*(np.eye(3)[color] - luma) / (1 - luma[color]) * reach, 128] for color in (2, 0))
+    return np.array([[*luma * (white - black) / 255, black], *chroma, [0, 0, 0, 1]])
+
+
+@cache
+def to_rgb_matrix(coding: Coding) -> NDArray[np.float64]:
+    """Return the inverse of `to_yuv_matrix`."""
+    return np.asarray(np.linalg.inv(to_yuv_matrix(coding)), np.float64)
+
+
+def color_to_yuv(rgb: tuple[float, ...] | NDArray[np.float64]) -> NDArray[np.float64]:
+    """Return (Y, U, V) of a color in BT.709 with limited range."""
+    return np.asarray(to_yuv_matrix(Coding())[:3] @ (*rgb, 1))
+
+
+def to_planes(image: NDArray[np.uint8]) -> Planes:
+    """Convert a gray, RGB or RGBA image with even sides."""
     height, width = image.shape[:2]
-    frame = VideoFrame(width, height, "yuva420p" if image.shape[2:] == (4,) else "yuv420p")
-    luma, blue, red, *alpha = map(_view, frame.planes)
     if image.ndim == 2:
-        cv2.LUT(image, _GRAY_TO_LUMA, luma)
-        blue[:] = red[:] = 128
-        return frame
+        neutral = np.full((height // 2, width // 2), 128, np.uint8)
+        return [np.asarray(cv2.LUT(image, _GRAY_TO_LUMA), np.uint8), neutral, neutral]
+    luma, (blue, red) = np.empty((height, width), np.uint8), np.empty((2, height // 2, width // 2), np.uint8)
+    alpha = [np.asarray(cv2.extractChannel(image, 3), np.uint8)] if image.shape[2] == 4 else []
     for top in range(0, height, _ROWS):
         rows, half_rows = slice(top, top + _ROWS), slice(top // 2, (top + _ROWS) // 2)
-        if alpha:
-            cv2.extractChannel(image[rows], 3, alpha[0][rows])
-        yuv = cv2.transform(cv2.cvtColor(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows], _TO_YUV)
+        rgb = cv2.cvtColor(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows]
+        yuv = cv2.transform(rgb, to_yuv_matrix(Coding())[:3])
         cv2.extractChannel(yuv, 0, luma[rows])
-        halved = cv2.resize(yuv, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
-        _, blue[half_rows], red[half_rows] = cv2.split(halved)
+        _, blue[half_rows], red[half_rows] = cv2.split(halve(yuv))
+    return [luma, blue, red, *alpha]
+
+
+def recode(planes: Planes, coding: Coding) -> Planes:
+    """Convert planes of another coding; the same list if they have that of `Planes`."""
+    if coding == Coding():
+        return planes
+    luma, *chroma = planes
+    matrix = to_yuv_matrix(Coding()) @ to_rgb_matrix(coding)  # gray stays gray, so chroma does not depend on luma
+    blue, red = (cv2.addWeighted(chroma[0], row[1], chroma[1], row[2], row[3]) for row in matrix[1:3])
+    scale, by_blue, by_red, offset = matrix[0]
+    change = cv2.addWeighted(chroma[0], by_blue, chroma[1], by_red, -128 * (by_blue + by_red) + 128)
+    change = cv2.resize(change, luma.shape[::-1], interpolation=cv2.INTER_NEAREST)
+    recoded = cv2.addWeighted(luma, scale, change, 1, offset + 128 * (by_blue + by_red) - 128)
+    return [np.asarray(plane, np.uint8) for plane in (recoded, blue, red)]
+
+
+def halve(image: cv2.typing.MatLike) -> NDArray[np.uint8]:
+    """Return the means of 2 x 2 pixels of an image with even sides."""
+    return np.asarray(cv2.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA), np.uint8)
+
+
+def to_video_frame(planes: Planes) -> VideoFrame:
+    """Copy planes to a frame in `yuv420p` or `yuva420p`. Its padding is cleared, because encoders may read it."""
+    height, width = planes[0].shape
+    frame = VideoFrame(width, height, "yuva420p" if len(planes) == 4 else "yuv420p")
+    for plane, values in zip(frame.planes, planes, strict=True):
+        rows = _view_rows(plane)
+        rows[: plane.height, : plane.width], rows[:, plane.width :] = values, 0
     return frame
 
 
-def _view(plane: VideoPlane) -> NDArray[np.uint8]:
-    """Return the memory of a plane, uint8 [h, w]. Its padding is cleared, because encoders may read it."""
+def view_planes(frame: VideoFrame) -> Planes:
+    """Return the memory of a planar 8-bit frame, not contiguous."""
+    return [_view_rows(plane)[: plane.height, : plane.width] for plane in frame.planes]
+
+
+def _view_rows(plane: VideoPlane) -> NDArray[np.uint8]:
     memory: Any = plane  # it is a buffer, which its stub does not say
-    rows: NDArray[np.uint8] = np.frombuffer(memory, np.uint8).reshape(-1, plane.line_size)
-    rows[:, plane.width :] = 0
-    return rows[: plane.height, : plane.width]
+    return np.frombuffer(memory, np.uint8).reshape(-1, plane.line_size)

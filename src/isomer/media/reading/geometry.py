@@ -6,6 +6,7 @@ import re
 import struct
 from typing import NamedTuple, TypeVar
 
+import cv2
 import numpy as np
 from av import VideoFrame, VideoStream
 from av.container import InputContainer
@@ -13,6 +14,7 @@ from av.sidedata.sidedata import SideData
 from numpy.typing import NDArray
 
 from isomer.media.frame import Presentation
+from isomer.media.images.yuv import Planes
 from isomer.media.reading.demux import describe_stream
 
 _Level = TypeVar("_Level", np.uint8, np.uint16)
@@ -60,15 +62,23 @@ class FrameGeometry:
         self._columns = slice(cropping.left, width - cropping.right)
         shown = (self._columns.stop - self._columns.start, self._rows.stop - self._rows.start)
         self.keeps_rows = not (self.is_transposed or self._flip_y or cropping.top % 2)  # and so the field order
+        self.keeps_planes = not any(side % 2 for side in cropping)  # else it splits pixels that share their chroma
         self.size = (shown[1], shown[0]) if self.is_transposed else shown
 
     def apply(self, image: NDArray[_Level]) -> NDArray[_Level]:
         """Return the image [H, W, channels] cropped and upright, contiguous."""
-        image = image[self._rows, self._columns]
-        if self.is_transposed:
-            image = image.transpose(1, 0, 2)
-        if self._flip_x:
-            image = image[:, ::-1]
-        if self._flip_y:
-            image = image[::-1]
-        return np.ascontiguousarray(image)
+        return np.ascontiguousarray(self._turn(image[self._rows, self._columns]))
+
+    def apply_to_planes(self, planes: Planes) -> Planes:
+        """Return copies of the planes, cropped and upright; it needs `keeps_planes`."""
+        luma, *chroma = planes
+        halves = tuple(slice(side.start // 2, side.stop // 2) for side in (self._rows, self._columns))
+        cropped = luma[self._rows, self._columns], *(plane[halves] for plane in chroma)
+        return [np.array(self._turn(plane), order="C") for plane in cropped]
+
+    def _turn(self, image: NDArray[_Level]) -> NDArray[_Level]:
+        # OpenCV is several times as fast as a copy of NumPy's views.
+        turned = cv2.transpose(image) if self.is_transposed else image
+        if self._flip_x or self._flip_y:
+            turned = cv2.flip(turned, -1 if self._flip_x and self._flip_y else int(self._flip_x))
+        return np.asarray(turned, image.dtype)

@@ -6,7 +6,6 @@ import math
 import time
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
 from fractions import Fraction
 from itertools import count
 from pathlib import Path
@@ -72,7 +71,7 @@ class LiveSource:
                 if self._stopped.wait(start + frame.time - time.perf_counter()):
                     break
                 with self._changed:
-                    self._newest = replace(frame, time=time.perf_counter() - self._start, duration=0.0)
+                    self._newest = frame.replace(time=time.perf_counter() - self._start, duration=0.0)
                     self.arrived += 1
                     self._changed.notify()
         except BaseException as error:

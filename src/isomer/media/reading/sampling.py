@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 import warnings
 from collections.abc import Iterator
-from dataclasses import replace
 from fractions import Fraction
 from functools import cached_property
 from itertools import islice
@@ -108,9 +107,9 @@ class SampledFrames:
                     continue
                 start = self._start_time
             if end > self._end_time + _MAX_SHIFT + _TOLERANCE:
-                yield replace(frame, time=start, duration=self._end_time - start)
+                yield frame.replace(time=start, duration=self._end_time - start)
             else:
-                yield frame if start == frame.time else replace(frame, time=start, duration=end - start)
+                yield frame if start == frame.time else frame.replace(time=start, duration=end - start)
 
     def _number(self, frames: Iterator[Frame]) -> Iterator[Frame]:
         return map(self._renumber_frame, frames) if self._renumber else frames
@@ -118,7 +117,7 @@ class SampledFrames:
     def _renumber_frame(self, frame: Frame) -> Frame:
         index = frame.index - self._first_index
         name = f"{index:05d}" if frame.name == f"{frame.index:05d}" else frame.name
-        return replace(frame, index=index, time=frame.time - self._first_time, name=name)
+        return frame.replace(index=index, time=frame.time - self._first_time, name=name)
 
     def _estimate_count(self) -> int | None:
         """Return the number of selected frames; None if unknown."""
@@ -192,4 +191,4 @@ def _sample(stride: int, fps: Fraction, frames: Iterator[Frame]) -> Iterator[Fra
         durations = [frame.duration, *(other.duration for other in islice(frames, stride - 1))]
         # The last frame lasts as long as the others, so that a constant rate stays constant.
         least = float(stride / fps) if len(durations) < stride else 0.0
-        yield replace(frame, duration=max(sum(durations), least))
+        yield frame.replace(duration=max(sum(durations), least))

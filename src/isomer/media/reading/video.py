@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from fractions import Fraction
 from functools import cached_property, partial
 from pathlib import Path
+from typing import Any
 
 import av
 import numpy as np
@@ -21,7 +22,9 @@ from av.stream import Stream
 from isomer.errors import InputError
 from isomer.media.frame import LARGE_FRAME, Frame
 from isomer.media.images.color import ColorSpace, Image16, RGBConverter, get_color_space, has_16_bits
+from isomer.media.images.decoded import YUVImage, find_coding
 from isomer.media.images.files import MAX_PIXELS
+from isomer.media.images.yuv import view_planes
 from isomer.media.reading.audio import AudioSource, find_audio
 from isomer.media.reading.demux import (
     ENCRYPTED,
@@ -176,6 +179,10 @@ class VideoSource:
             )
 
     def _to_frame(self, to_rgb: RGBConverter, index: int, picture: VideoFrame, time: float, duration: float) -> Frame:
+        coding = None if self._alpha or self._has_16_bits or not self._geometry.keeps_planes else find_coding(picture)
+        if coding and not self.has_alpha and (picture.width, picture.height) == self._decoded_size:
+            decoded: Any = YUVImage(self._geometry.apply_to_planes(view_planes(picture)), coding)
+            return Frame(index, decoded, time, f"{index:05d}", duration)
         load_image16 = partial(self._load_image16, picture) if self._has_16_bits else None
         image, alpha = self._geometry.apply(to_rgb(picture)), None
         if self.has_alpha and not self._alpha:

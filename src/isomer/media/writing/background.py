@@ -16,9 +16,12 @@ from numpy.typing import NDArray
 from isomer.errors import ArgumentError, suggestion
 from isomer.files import suggest_file
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
+from isomer.media.images.decoded import YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
+from isomer.media.images.yuv import Coding, Planes, color_to_yuv, to_planes
 from isomer.media.reading.source import open_frames
+from isomer.media.writing.foreground import Layer
 
 _COLORS = {
     "black": "000000", "gray": "808080", "silver": "c0c0c0", "white": "ffffff",
@@ -55,6 +58,12 @@ class Background:
         """
         return None
 
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """Return the same for an image in planes, as planes; the background is not transparent."""
+        background = self.render(YUVImage(image, Coding()).compute(), time, alpha)
+        assert background is not None
+        return to_planes(np.asarray(background, np.uint8))
+
 
 @dataclass(frozen=True)
 class TransparentBackground(Background):
@@ -71,6 +80,10 @@ class ColorBackground(Background):
         """See `Background.render`."""
         return np.tile(np.array(self.rgb * image.shape[1], np.uint8), image.shape[0]).reshape(image.shape)
 
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        return [np.full_like(plane, round(value)) for plane, value in zip(image, color_to_yuv(self.rgb), strict=True)]
+
 
 @dataclass(frozen=True)
 class BlurBackground(Background):
@@ -81,6 +94,15 @@ class BlurBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
+        return np.asarray(cv2.resize(self._blur([image], alpha), alpha.shape[::-1]), image.dtype)
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        pairs = zip(cv2.split(self._blur(image, alpha, black=color_to_yuv((0, 0, 0)))), image, strict=True)
+        return [np.asarray(cv2.resize(small, plane.shape[::-1]), np.uint8) for small, plane in pairs]
+
+    def _blur(self, planes: Layer, alpha: NDArray[np.uint8], black: NDArray[np.float64] | float = 0) -> Pixels:
+        """Return the blurred image with three channels, as small as its detail allows."""
         height, width = alpha.shape
         radius = self.radius or max(1.0, min(width, height) / _BLUR_FRACTION)
         scale = max(1, int(radius / _MIN_BLUR))
@@ -88,10 +110,11 @@ class BlurBackground(Background):
         sigma = radius / scale
         margin = np.ones((2 * math.ceil(sigma / 2) + 1,) * 2, np.uint8)  # the mask may end within the object
         weights = cv2.erode(~downscale(alpha, size), margin).astype(np.float32)
-        colors = downscale(image, size).astype(np.float32) * weights[..., None]
+        small = cv2.merge([downscale(plane, size) for plane in planes])
+        colors = (small - np.float32(black)).astype(np.float32) * weights[..., None]
         color_sums, weight_sums = (cv2.GaussianBlur(values, (0, 0), sigma) for values in (colors, weights))
         blurred = color_sums / np.maximum(weight_sums, 1e-3)[..., None]  # the object covers pixels without weight
-        return np.asarray(cv2.resize(np.rint(blurred).astype(image.dtype), (width, height)), image.dtype)
+        return np.asarray(np.rint(blurred + np.float32(black)), small.dtype)
 
 
 class ImageBackground(Background):
@@ -103,12 +126,19 @@ class ImageBackground(Background):
         self._fit = fit
         self._aspect = aspect
         self._fitted = np.empty((0, 0, 3), np.uint8)
+        self._planes: Planes = []
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
         if self._fitted.shape[:2] != alpha.shape:
             self._fitted = fit_image(self._image, (alpha.shape[1], alpha.shape[0]), self._fit, self._aspect)
         return self._fitted
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        if not self._planes or self._planes[0].shape != alpha.shape:
+            self._planes = to_planes(self.render(image[0], time, alpha))
+        return self._planes
 
 
 class VideoBackground(Background):
@@ -124,12 +154,19 @@ class VideoBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
+        return self._advance(time).render(image, time, alpha)
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        return self._advance(time).render_planes(image, time, alpha)
+
+    def _advance(self, time: float) -> ImageBackground:
         next_image = None
         while time + _TOLERANCE >= self._end:
             next_image, self._end = next(self._images)
         if next_image is not None:
             self._image = ImageBackground(next_image, self._fit, self._aspect)
-        return self._image.render(image, time, alpha)
+        return self._image
 
 
 def _repeat(source: FrameSource) -> Iterator[tuple[NDArray[np.uint8], float]]:

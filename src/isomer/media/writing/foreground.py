@@ -7,19 +7,23 @@ sides, here on a coarse grid. Each pixel gets the colors nearest to them whose b
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.media.frame import Pixels
+from isomer.masks import Window
 from isomer.media.images.tiles import Tiles, bounding_window, find_tiles
+from isomer.media.images.yuv import halve
 
-Planes = NDArray[np.float32]
+Layer = Sequence[NDArray[Any]]
+"""The contiguous planes of an image: one of RGB, uint8 or uint16 [H, W, 3], or three of `isomer.media.images.yuv`."""
+Values = NDArray[np.float32]
 
-_CELLS = 50_000  # most cells of the grid
-_MIN_TILE = 4  # side in pixels below which tiles take longer than they save
+_CELLS = 8_000  # most cells of the grid
+_TILE = 8  # side of the tiles in pixels of the frame; smaller ones take longer to find
 _MARGIN = 16  # pixels around the soft ones in which to look for pure colors
 _REACH = 8  # pixels around the object that get colors too, because encoders and players blur them into it
 _COARSER = 0.03  # weight of the next coarser grid
@@ -27,58 +31,80 @@ _COARSER = 0.03  # weight of the next coarser grid
 _PURITY = (np.linspace(0, 1, 256) ** 20 + 1e-9).astype(np.float32)
 
 
-def cut_out(image: Pixels, alpha: NDArray[np.uint8]) -> Pixels:
-    """Return the object as RGBA with straight alpha, [H, W, 4] of the image's type.
+def cut_out(image: Layer, alpha: NDArray[np.uint8], black: Sequence[int] = (0,)) -> list[NDArray[Any]]:
+    """Return the planes of the object alone, for straight alpha.
 
     Where the object is opaque its colors are those of the image. Elsewhere they are estimates, up to 8 pixels around
-    the object; farther pixels are black.
+    the object; farther pixels have the value of each plane in `black`.
     """
-    near = cv2.dilate(alpha, np.ones((2 * _REACH + 1, 2 * _REACH + 1), np.uint8))
-    result = np.asarray(cv2.copyTo(cv2.cvtColor(image, cv2.COLOR_RGB2RGBA), alpha), image.dtype)
-    white = np.iinfo(image.dtype).max
-    for tiles, opacity, colors in _estimate_colors(image, alpha, np.asarray(cv2.min(near, ~alpha), np.uint8)):
-        tiles.put(result, _to_pixels([*(colors * (tiles.take(near) > 0)), white * opacity], image.dtype))
+    near = np.asarray(cv2.dilate(alpha, np.ones((2 * _REACH + 1, 2 * _REACH + 1), np.uint8)), np.uint8)
+    alphas, nears = _fit_to_planes(alpha, image), _fit_to_planes(near, image)
+    result = [np.full_like(plane, value) for plane, value in zip(image, black, strict=True)]
+    for plane, mask, target in zip(image, alphas, result, strict=True):
+        cv2.copyTo(plane, mask, target)
+    is_estimated = [np.asarray(cv2.min(*masks), np.uint8) for masks in zip(nears, map(np.invert, alphas), strict=True)]
+    for index, tiles, _, colors in _estimate_colors(image, alphas, is_estimated):
+        _put(tiles, result[index], np.where(tiles.take(nears[index]) > 0, colors, black[index]))
     return result
 
 
-def place_over(image: Pixels, alpha: NDArray[np.uint8], background: Pixels) -> Pixels:
-    """Return the object over a background; both images are RGB [H, W, 3] of one type."""
-    background = np.ascontiguousarray(background)
-    result = background.copy()
-    cv2.copyTo(image, alpha, result)
-    is_soft = np.asarray(cv2.inRange(alpha, (1,), (254,)), np.uint8)
-    for tiles, opacity, colors in _estimate_colors(image, alpha, is_soft):
-        blend = opacity * colors + (1 - opacity) * _to_planes(tiles.take(background))
-        tiles.put(result, _to_pixels(list(blend), image.dtype))
-    return np.asarray(result, image.dtype)
+def place_over(image: Layer, alpha: NDArray[np.uint8], background: Layer) -> list[NDArray[Any]]:
+    """Return the planes of the object over a background with planes of the same kind."""
+    alphas, result = _fit_to_planes(alpha, image), [plane.copy() for plane in background]
+    for plane, mask, target in zip(image, alphas, result, strict=True):
+        cv2.copyTo(plane, mask, target)
+    is_soft = [np.asarray(cv2.inRange(mask, (1,), (254,)), np.uint8) for mask in alphas[:2]]
+    for index, tiles, opacity, colors in _estimate_colors(image, alphas, is_soft):
+        behind = _take(tiles, background[index])
+        _put(tiles, result[index], behind + opacity * (colors - behind))
+    return result
+
+
+def _fit_to_planes(mask: NDArray[np.uint8], image: Layer) -> list[NDArray[np.uint8]]:
+    """Return a mask at the size of each plane."""
+    return [np.ascontiguousarray(mask), *([halve(mask)] * 2 if len(image) > 1 else ())]
 
 
 def _estimate_colors(
-    image: Pixels, alpha: NDArray[np.uint8], mask: NDArray[np.uint8]
-) -> Iterator[tuple[Tiles, Planes, Planes]]:
-    """Yield batches of the tiles that touch a mask, with their alpha in [0, 1] and the object's colors, [3, ...]."""
-    window = bounding_window(mask, _MARGIN)
+    image: Layer, alphas: Sequence[NDArray[np.uint8]], masks: Sequence[NDArray[np.uint8]]
+) -> Iterator[tuple[int, Tiles, Values, Values]]:
+    """Yield batches of the tiles that touch the masks of the planes; the two of chroma share theirs.
+
+    Each comes after the index of its plane, and with its alpha in [0, 1] and the object's colors, [channels, ...].
+    """
+    window = bounding_window(masks[0], _MARGIN)
     if window is None:
         return
-    image, alpha = np.ascontiguousarray(image), np.ascontiguousarray(alpha)
-    height, width = alpha[window].shape
+    # With even bounds, it is the same part of all planes.
+    halved = _scale_window(window, 0.5)
+    windows = [window] if len(image) == 1 else [_scale_window(halved, 2), halved, halved]
+    height, width = alphas[0][windows[0]].shape
     cell_size = math.ceil(math.sqrt(height * width / _CELLS))
     size = math.ceil(width / cell_size), math.ceil(height / cell_size)
-    sides = _estimate_sides(cv2.resize(image[window], size), cv2.resize(alpha[window], size))
-    for tiles in find_tiles(mask, max(cell_size, _MIN_TILE)):
-        front, back = (tiles.sample(side, window)[:3] for side in sides)
-        opacity = tiles.take(alpha) / np.float32(255)
-        error = _to_planes(tiles.take(image)) - back - opacity * (front - back)
-        colors = front + error * _share(opacity)
-        yield tiles, opacity, colors.clip(0, np.iinfo(image.dtype).max)
+    small = cv2.merge([cv2.resize(plane[part], size) for plane, part in zip(image, windows, strict=True)])
+    sides = _estimate_sides(small, cv2.resize(alphas[0][windows[0]], size))
+    groups = [{0: slice(0, 3)}] if len(image) == 1 else [{0: slice(0, 1)}, {1: slice(1, 2), 2: slice(2, 3)}]
+    for group, alpha, mask, part in zip(groups, alphas, masks, windows, strict=False):
+        for tiles in find_tiles(mask, _TILE * len(mask) // len(masks[0])):
+            opacity = tiles.take(alpha) * np.float32(1 / 255)
+            share = _share(opacity)
+            for index, channels in group.items():
+                front, back = (tiles.sample(side[..., channels], part) for side in sides)
+                error = _take(tiles, image[index]) - back - opacity * (front - back)
+                yield index, tiles, opacity, (front + error * share).clip(0, np.iinfo(image[0].dtype).max)
 
 
-def _share(opacity: Planes) -> Planes:
+def _scale_window(window: Window, factor: float) -> Window:
+    rows, columns = (slice(math.floor(side.start * factor), math.ceil(side.stop * factor)) for side in window)
+    return rows, columns
+
+
+def _share(opacity: Values) -> Values:
     """Return the part of a blend's error by which a side with this alpha changes, so that both change least."""
     return np.asarray(opacity / (np.square(opacity) + np.square(1 - opacity)), np.float32)
 
 
-def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> list[Planes]:
+def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> list[Values]:
     """Return smooth colors of the object and of the background in each cell, float32 [h, w, 4]: RGB and 1."""
     colors = cv2.cvtColor(image.astype(np.float32), cv2.COLOR_RGB2RGBA)  # with a channel of ones, which sums weights
     sides = [_normalize(_spread(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, cv2.bitwise_not(alpha))]
@@ -90,7 +116,7 @@ def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> lis
     return sides
 
 
-def _spread(sums: Planes) -> Planes:
+def _spread(sums: Values) -> Values:
     """Add the weighted colors of ever coarser grids to those of a grid, [h, w, 4], which fills cells without weight."""
     height, width = sums.shape[:2]
     if height == width == 1:
@@ -99,17 +125,18 @@ def _spread(sums: Planes) -> Planes:
     return np.asarray(cv2.scaleAdd(cv2.resize(coarser, (width, height)), _COARSER, sums), np.float32)
 
 
-def _weigh(colors: cv2.typing.MatLike, weights: cv2.typing.MatLike) -> Planes:
+def _weigh(colors: cv2.typing.MatLike, weights: cv2.typing.MatLike) -> Values:
     return np.asarray(cv2.multiply(colors, cv2.merge([weights] * 4)), np.float32)
 
 
-def _normalize(sums: cv2.typing.MatLike) -> Planes:
+def _normalize(sums: cv2.typing.MatLike) -> Values:
     return _weigh(sums, 1 / sums[..., 3])
 
 
-def _to_planes(pixels: Pixels) -> Planes:
-    return np.array(cv2.split(pixels), np.float32)
+def _take(tiles: Tiles, plane: NDArray[Any]) -> Values:
+    """Return the pixels of tiles with their channels first."""
+    return np.array(cv2.split(tiles.take(plane)), np.float32)
 
 
-def _to_pixels(planes: list[Planes], dtype: np.dtype[np.generic]) -> Pixels:
-    return np.asarray(cv2.merge([(plane + 0.5).astype(dtype) for plane in planes]))
+def _put(tiles: Tiles, plane: NDArray[Any], values: Values) -> None:
+    tiles.put(plane, cv2.merge(list((values + 0.5).astype(plane.dtype))))

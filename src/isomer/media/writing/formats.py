@@ -6,7 +6,6 @@ import re
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -43,9 +42,10 @@ from isomer.media.writing.rendering import (
     render_labels_and_probabilities,
     render_mask,
     render_overlay,
+    render_planes,
     render_probabilities,
 )
-from isomer.media.writing.video import open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
+from isomer.media.writing.video import VideoWriter, open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.timing import timed
@@ -258,8 +258,11 @@ class OutputWriter:
         """Add the next frame; the output begins at the time of the first."""
         if self._start is None:
             self._start = frame.time
-        frame = replace(frame, time=frame.time - self._start)
-        self._writer.write(frame, partial(self._render, frame, self._options))
+        frame = frame.with_edits().replace(time=frame.time - self._start)
+        if isinstance(self._writer, VideoWriter) and self._writer.takes_planes:
+            self._writer.write_planes(frame, render_planes(self._render, frame, self._options))
+        else:
+            self._writer.write(frame, partial(self._render, frame, self._options))
 
 
 @contextmanager

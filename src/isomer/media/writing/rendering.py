@@ -15,15 +15,15 @@ from numpy.typing import NDArray
 
 from isomer.media.frame import Pixels, Source, pixel_aspect
 from isomer.media.images.color import ColorSpace, from_sdr
+from isomer.media.images.decoded import YUVImage
+from isomer.media.images.yuv import Planes
 from isomer.media.labels import LabelMap, extend_labels
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.background import Background, open_background
 from isomer.media.writing.foreground import cut_out, place_over
-from isomer.media.writing.overlay import draw_object_overlay, draw_overlay
+from isomer.media.writing.overlay import draw_object_overlay, draw_overlay, draw_planes, tint_mask, tint_objects
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.spool import probability_to_uint8
-
-_MAX_EDGE = 0.25  # largest difference to the threshold, in probability, at which a pixel is partly transparent
 
 
 @dataclass(frozen=True)
@@ -84,14 +84,7 @@ def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.ui
 
 
 def _render_object_alpha(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
-    """Return the matte if there is one, else the probability around the threshold, made steeper."""
-    if frame.alpha is not None:
-        alpha = cv2.convertScaleAbs(frame.alpha, alpha=255)
-    else:
-        slope = 127.5 / min(_MAX_EDGE, options.threshold, 1 - options.threshold)
-        offset = 127 - slope * options.threshold
-        alpha = cv2.addWeighted(frame.probability, slope, frame.probability, 0, offset, dtype=cv2.CV_8U)
-    adjusted = _adjust(np.asarray(alpha, np.uint8), options)
+    adjusted = _adjust(frame.alpha_values(options.threshold), options)
     if options.feather:
         adjusted = np.asarray(cv2.GaussianBlur(adjusted, (0, 0), options.feather / 2), np.uint8)
     return adjusted
@@ -109,7 +102,9 @@ def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
 
 
 def _cut_out(frame: SegmentedFrame, options: RenderOptions, image: Pixels) -> Pixels:
-    cutout = cut_out(image, _render_object_alpha(frame, options))
+    alpha = _render_object_alpha(frame, options)
+    cutout = np.asarray(cv2.cvtColor(cut_out([np.ascontiguousarray(image)], alpha)[0], cv2.COLOR_RGB2RGBA), image.dtype)
+    cv2.insertChannel(alpha * image.dtype.type(np.iinfo(image.dtype).max // 255), cutout, 3)
     if frame.input_alpha is not None:  # afterward, because no background has to be removed from the input's colors
         cutout[..., 3] = np.rint(cutout[..., 3] * (frame.input_alpha / np.float32(255)))
     return cutout
@@ -146,9 +141,8 @@ def _render_over_background(
     background = options.background.render(image, frame.time, alpha)
     if background is None:
         return _cut_out(frame, options, image)
-    return place_over(
-        image, alpha, background if background.dtype == image.dtype else from_sdr(background, color_space)
-    )
+    background = background if background.dtype == image.dtype else from_sdr(background, color_space)
+    return place_over([np.ascontiguousarray(image)], alpha, [np.ascontiguousarray(background)])[0]
 
 
 def render_overlay(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
@@ -156,6 +150,37 @@ def render_overlay(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.
     if frame.labels is None:
         return draw_overlay(frame.image, render_mask(frame, options))
     return draw_object_overlay(frame.image, render_labels(frame, options))
+
+
+def _render_cutout_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
+    alpha = _render_object_alpha(frame, options)
+    return [*cut_out(image, alpha, black=(16, 128, 128)), alpha]
+
+
+def _render_composite_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
+    alpha = _render_object_alpha(frame, options)
+    return place_over(image, alpha, options.background.render_planes(image, frame.time, alpha))
+
+
+def _render_overlay_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
+    if frame.labels is None:
+        return draw_planes(image, tint_mask(render_mask(frame, options)))
+    return draw_planes(image, tint_objects(render_labels(frame, options)))
+
+
+_PLANE_RENDERERS = {
+    render_cutout: _render_cutout_planes,
+    render_composite: _render_composite_planes,
+    render_overlay: _render_overlay_planes,
+}
+
+
+def render_planes(render: Renderer, frame: SegmentedFrame, options: RenderOptions) -> Planes | Pixels:
+    """Return the image of a renderer, but as planes if the frame has some: then it is never converted to RGB."""
+    image = frame.decoded
+    if isinstance(image, YUVImage) and render in _PLANE_RENDERERS and frame.input_alpha is None:
+        return _PLANE_RENDERERS[render](frame, options, image.to_planes())
+    return render(frame, options)
 
 
 def _to_uint8(mask: NDArray[np.bool_]) -> NDArray[np.uint8]:

@@ -33,7 +33,7 @@ def warn_if_empty(
     highest = 0.0
     for frame in frames:
         if highest < threshold:
-            highest = max(highest, float(frame.probability.max()))
+            highest = threshold if frame.mask(threshold).any() else max(highest, float(frame.probability.max()))
         yield frame
         del frame
     if highest < threshold:

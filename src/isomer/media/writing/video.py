@@ -35,7 +35,7 @@ from isomer.media.frame import (
     pixel_aspect,
 )
 from isomer.media.images.color import ColorSpace
-from isomer.media.images.yuv import to_yuv420
+from isomer.media.images.yuv import Planes, to_planes, to_video_frame
 from isomer.media.writing.audio import AudioFormat, AudioWriter
 from isomer.media.writing.frame_writer import FrameWriter
 
@@ -190,6 +190,20 @@ class VideoWriter(FrameWriter):
         super().write(frame, render)
         self._extend(frame)
 
+    @property
+    def takes_planes(self) -> bool:
+        """Whether it encodes 8-bit YUV at the size of the source, as `write_planes` needs."""
+        return self._encoding.pixel_format in ("yuv420p", "yuva420p") and self._size == self._source.size
+
+    def write_planes(self, frame: Frame, image: Planes | Pixels) -> None:
+        """Add a frame whose image may be in planes already."""
+        if not isinstance(image, list):
+            self.write(frame, lambda: image)
+            return
+        with self._report_errors():
+            self._add(frame, to_video_frame(image))
+        self._extend(frame)
+
     def _extend(self, frame: Frame) -> None:
         """Extend the video to the end of a frame."""
         self._end = frame.time + (frame.duration or self._interval)
@@ -202,7 +216,9 @@ class VideoWriter(FrameWriter):
         if bottom or right:
             border = ((0, bottom), (0, right), (0, 0))[: image.ndim]
             image = np.pad(image, border, mode="edge")
-        video_frame = self._convert(image)
+        self._add(frame, self._convert(image))
+
+    def _add(self, frame: Frame, video_frame: VideoFrame) -> None:
         if self._field_marker:
             self._field_marker.vpush(video_frame)
             video_frame = self._field_marker.vpull()
@@ -224,7 +240,7 @@ class VideoWriter(FrameWriter):
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the pixel format of the encoder."""
         has_alpha = image.shape[2:] == (4,)
         if image.dtype == np.uint8 and self._encoding.pixel_format == ("yuva420p" if has_alpha else "yuv420p"):
-            return to_yuv420(image)
+            return to_video_frame(to_planes(np.asarray(image, np.uint8)))
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
         rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020

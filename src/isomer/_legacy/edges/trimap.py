@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.edges.guided_filter import Plane
 from isomer.masks import Window
-from isomer.media.images.resize import downscale
 from isomer.media.images.tiles import bounding_window
-from isomer.segment.edges.guided_filter import Plane
 
 _CERTAIN = 0.8
 """Probability above which a cell certainly is the object; below 1 minus this it certainly is background."""
@@ -41,7 +39,7 @@ class UnknownRegion(NamedTuple):
 
 
 def find_unknown_region(
-    image: NDArray[np.uint8], probability: Plane, diagonal: int, margin: int, is_averaged: bool
+    image: NDArray[np.uint8], probability: Plane, diagonal: int, margin: int
 ) -> UnknownRegion | None:
     """Return the unknown region of a frame, or None if all pixels are certain.
 
@@ -50,13 +48,11 @@ def find_unknown_region(
         probability: Its probability map, float32 [H, W].
         diagonal: Diagonal of the coarse grid in cells.
         margin: Cells around the unknown region to include.
-        is_averaged: Whether a cell has the mean of its pixels, or the value at its center.
     """
-    shrink: Callable[..., object] = downscale if is_averaged else cv2.resize
     height, width = probability.shape
     cell_size = max(1, round(float(np.hypot(height, width)) / diagonal))
     rows, columns = -(-height // cell_size), -(-width // cell_size)
-    coarse = np.asarray(shrink(probability, (columns, rows)), np.float32)
+    coarse = np.asarray(cv2.resize(probability, (columns, rows)), np.float32)
     is_object, is_background = ((side >= _CERTAIN).view(np.uint8) for side in (coarse, 1 - coarse))
     disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * round(_REACH * diagonal) + 1,) * 2)
     is_certain = cv2.max(cv2.erode(is_object, disc), cv2.erode(is_background, disc))
@@ -69,7 +65,7 @@ def find_unknown_region(
         slice(round(y.start * height / rows), round(y.stop * height / rows)),
         slice(round(x.start * width / columns), round(x.stop * width / columns)),
     )
-    small = np.asarray(shrink(image[window], (x.stop - x.start, y.stop - y.start)), np.uint8)
+    small = np.asarray(cv2.resize(image[window], (x.stop - x.start, y.stop - y.start)), np.uint8)
     return UnknownRegion(small, _remove_small_regions(coarse)[y, x], is_unknown[y, x] > 0, window, cell_size)
 
 

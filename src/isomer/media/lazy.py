@@ -1,0 +1,49 @@
+"""Arrays of a frame's size that are computed only if somebody asks for them."""
+
+from __future__ import annotations
+
+import zlib
+from abc import ABC, abstractmethod
+from typing import Any, Generic, TypeVar
+
+import numpy as np
+from numpy.typing import NDArray
+
+_Value = TypeVar("_Value", bound=np.generic)
+
+
+class LazyArray(ABC, Generic[_Value]):
+    """A smaller form of an array, which stands for it in a `lazy_field`."""
+
+    _array: NDArray[_Value] | None = None
+    _checksum = 0
+
+    @abstractmethod
+    def compute(self) -> NDArray[_Value]:
+        """Return the array, contiguous."""
+
+    @property
+    def array(self) -> NDArray[_Value]:
+        """The array, the same one each time."""
+        if self._array is None:
+            array = self.compute()
+            self._checksum, self._array = zlib.crc32(array.data), array
+        return self._array
+
+    @property
+    def is_edited(self) -> bool:
+        """Whether somebody has written into `array`, so that the smaller form no longer stands for it."""
+        return self._array is not None and zlib.crc32(self._array.data) != self._checksum
+
+
+def lazy_field(name: str) -> Any:
+    """Return a property for a field of a dataclass, which takes a `LazyArray` too but always gives an array."""
+
+    def get(instance: object) -> object:
+        value = vars(instance)[name]
+        return value.array if isinstance(value, LazyArray) else value
+
+    def store(instance: object, value: object) -> None:
+        vars(instance)[name] = value
+
+    return property(get, store)

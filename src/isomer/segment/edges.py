@@ -1,0 +1,201 @@
+"""Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
+
+It runs on a grid of a few pixels per cell, and returns alpha with its slope by luma. Only the soft pixels are computed
+from these, so the time grows with the length of the outline, and hardly with the size of the frame.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from functools import cached_property, lru_cache
+from itertools import product
+from typing import Any, NamedTuple
+
+import cv2
+import numpy as np
+from numpy.lib.stride_tricks import sliding_window_view
+from numpy.typing import NDArray
+
+from isomer.flow.warp import resize_map
+from isomer.masks import Window
+from isomer.media import Frame, SegmentedFrame
+from isomer.media.images.decoded import DecodedImage, Image
+from isomer.media.images.resize import downscale
+from isomer.media.images.tiles import max_pool
+from isomer.media.matte import Matte, SoftAlpha, to_alpha
+from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.runtime import Runtime
+from isomer.runtime.machine import usable_cores
+from isomer.runtime.network import NetworkFunction, load_network
+from isomer.spool import probability_from_uint8
+from isomer.timing import timed
+
+_GRIDS = 256, 384  # limits of `size`: on a finer grid a tile would not span the errors of the maps
+_MARGIN = 8  # cells between the outline and the border of its tile, at least
+_BATCH = 2  # tiles per network call
+_MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
+_HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
+_MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
+_BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
+_NEIGHBORS = np.ones((3, 3), np.uint8)
+
+
+class _Grid(NamedTuple):
+    """The network's result for the cells of a frame, [h, w] each."""
+
+    cell: int  # side of a cell in pixels; the last pixels of the frame that fill none are left out
+    alpha: NDArray[np.float32]  # before it is clipped to [0, 1]
+    slope: NDArray[np.float32]  # of alpha by luma, in `SLOPE_UNIT`
+    is_far: Image  # whether no tile reaches the cell
+
+
+class EdgeRefiner:
+    """Turns the probability maps of frames into segmented frames. A frame's result depends on no other frame.
+
+    Args:
+        edges: Kind of edges, see `isomer.options.SegmenterOptions.edges`.
+        runtime: Backend and device.
+        window: Part of the frames that has the objects; None for all of it.
+        size: The first grid has about this many cells squared.
+    """
+
+    def __init__(
+        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, size: int = _GRIDS[1]
+    ) -> None:
+        self._edges, self._runtime, self._window = edges, runtime, window
+        self._size = min(max(size, _GRIDS[0]), _GRIDS[1])
+
+    @timed("edges")
+    def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
+        """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size."""
+        width, height = frame.size
+        if self._edges == "map":
+            with timed("upsample"):
+                return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
+        if self._window is None:
+            alpha, is_far = self._estimate(frame.decoded, values)
+        else:
+            part = np.asarray(cv2.resize(values, frame.size), np.uint8)[self._window]
+            alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
+            alpha[self._window], is_far_in_part = self._estimate(frame.decoded.crop(self._window), part)
+            is_far[self._window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
+        soft = SoftAlpha(alpha) if self._edges == "matte" else None
+        return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
+
+    def warm_up(self) -> None:
+        """Run the network once, because it is compiled at the first call."""
+        if self._edges != "map":
+            self._network({"tiles": np.zeros((_BATCH, TILE, TILE, 4), np.uint8)})
+
+    @cached_property
+    def _network(self) -> NetworkFunction:
+        return load_network("edges", self._runtime, threads=max(usable_cores() // 4, 1))
+
+    def _estimate(self, image: DecodedImage, values: Image) -> tuple[Image, Image]:
+        """Return alpha times 255, and `Matte.is_far`."""
+        cell = min(max(int(math.sqrt(math.prod(image.size)) / self._size + 0.5), 1), *image.size)
+        grid = first = self._run(image, values, cell)
+        if self._edges == "matte" and cell > 1:
+            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2)
+        alpha = _enlarge(grid, image)
+        return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
+
+    def _run(self, image: DecodedImage, values: Image, cell: int) -> _Grid:
+        """Run the network on a grid; the outline of the map is where it passes 127.5."""
+        width, height = image.size
+        columns, rows = width // cell, height // cell
+        covered = values[: round(len(values) * rows * cell / height), : round(values.shape[1] * columns * cell / width)]
+        rough = downscale(covered, (columns, rows))
+        colors = image.resize((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
+        borders = _MARGIN, max(_MARGIN, TILE - rows), _MARGIN, max(_MARGIN, TILE - columns)
+        inputs = cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT)
+        padded = np.asarray(cv2.copyMakeBorder(rough, *borders, cv2.BORDER_REFLECT), np.uint8)
+        cv2.insertChannel(padded, inputs, 3)
+        inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
+        outline = np.zeros_like(padded)
+        outline[inner] = _find_outline(rough > 127)
+        windows = list(_place_tiles(outline))
+        sums, weights = np.zeros((2, *padded.shape), np.float32), np.zeros(padded.shape, np.float32)
+        for start in range(0, len(windows), _BATCH):
+            batch, tiles = windows[start : start + _BATCH], np.zeros((_BATCH, TILE, TILE, 4), np.uint8)
+            tiles[: len(batch)] = [inputs[window] for window in batch]
+            outputs = self._network({"tiles": tiles})[0] * TILE_WEIGHTS
+            for window, output in zip(batch, outputs, strict=False):
+                sums[:, window[0], window[1]] += output
+                weights[window] += TILE_WEIGHTS
+        alpha, slope = (padded > 127).astype(np.float32), np.zeros_like(weights)
+        for window in windows:
+            total = np.maximum(weights[window], np.float32(_MIN_WEIGHT))
+            alpha[window] = (sums[0][window] + (total - weights[window]) * (padded[window] > 127)) / total
+            slope[window] = sums[1][window] / total
+        return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
+
+
+def _find_outline(mask: NDArray[np.bool_]) -> Image:
+    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, _NEIGHBORS), np.uint8)
+
+
+def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
+    """Return alpha as the map has it around outlines that go from 0 to 255 at once, which only users draw."""
+    is_drawn = (cv2.morphologyEx(values, cv2.MORPH_GRADIENT, _NEIGHBORS[:2, :2]) == 255).view(np.uint8)
+    count = np.count_nonzero(is_drawn)
+    if not count or count < _MIN_DRAWN * np.count_nonzero(_find_outline(values > 127)):
+        return alpha
+    distances = cv2.distanceTransform(1 - is_drawn, cv2.DIST_C, 3) * (len(alpha) / len(values))
+    is_near = cv2.resize(
+        (distances < TILE // 2 * cell).view(np.uint8), alpha.shape[::-1], interpolation=cv2.INTER_NEAREST
+    )
+    drawn = to_alpha(resize_map(probability_from_uint8(values), *alpha.shape), 0.5)
+    return np.asarray(cv2.copyTo(drawn, is_near, alpha), np.uint8)
+
+
+def _place_tiles(outline: Image) -> Iterator[Window]:
+    """Yield tiles that cover an outline, which they erase. Each is centered on its part, to show both sides."""
+    step, (height, width) = TILE - 2 * _MARGIN, outline.shape
+    for top, left in product(range(_MARGIN, height, step), range(_MARGIN, width, step)):
+        x, y, columns, rows = cv2.boundingRect(outline[top : top + step, left : left + step])
+        if columns:
+            y = min(max(top + y + (rows - TILE) // 2, 0), height - TILE)
+            x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)
+            outline[y + _MARGIN : y + TILE - _MARGIN, x + _MARGIN : x + TILE - _MARGIN] = 0
+            yield slice(y, y + TILE), slice(x, x + TILE)
+
+
+@timed("upsample")
+def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
+    """Return alpha times 255 at the size of the image: that of the cells, plus their slope times the detail of luma."""
+    (width, height), (rows, columns), side = image.size, grid.alpha.shape, _BLOCK * grid.cell
+    down, across = -(-height // side), -(-width // side)  # blocks
+
+    def pad(values: NDArray[Any], scale: int, margin: int = 0) -> NDArray[Any]:
+        bottom, right = down * scale - values.shape[0] + margin, across * scale - values.shape[1] + margin
+        return cv2.copyMakeBorder(values, margin, bottom, margin, right, cv2.BORDER_REPLICATE)
+
+    mask = pad((grid.alpha > 0.5) * np.uint8(255), _BLOCK)
+    is_soft = pad((np.abs(grid.alpha - 0.5) < 0.5 - _HAZE).view(np.uint8), _BLOCK) | _find_outline(mask > 0)
+    y, x = np.nonzero(max_pool(cv2.dilate(is_soft, _NEIGHBORS), _BLOCK))
+    result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
+    if len(y):
+        luma, (black, white) = image.luma(image.size), image.luma_range
+        means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
+        blocks = (sliding_window_view(pad(plane, _BLOCK, 1), (_BLOCK + 2,) * 2) for plane in (*grid[1:3], means))
+        alpha, slope, smooth = (
+            block[_BLOCK * y, _BLOCK * x].reshape(len(y), -1).astype(np.float32) @ _bilinear_weights(grid.cell)
+            for block in blocks
+        )
+        slope *= pad(luma, side).reshape(down, side, across, side)[y, :, x].reshape(len(y), -1) - smooth
+        scale = 255 / (1 - 2 * _HAZE)
+        soft = cv2.addWeighted(
+            alpha, scale, slope, scale * SLOPE_UNIT / (white - black), -scale * _HAZE, dtype=cv2.CV_8U
+        )
+        result.reshape(down, side, across, side)[y, :, x] = soft.reshape(-1, side, side)
+    return np.ascontiguousarray(result[:height, :width], np.uint8)
+
+
+@lru_cache
+def _bilinear_weights(cell: int) -> NDArray[np.float32]:
+    """Return the weights of a block's cells, and of those around it, at its pixels."""
+    positions = (np.arange(_BLOCK * cell) + 0.5) / cell + 0.5
+    weights = np.maximum(1 - np.abs(np.arange(_BLOCK + 2)[:, None] - positions), 0)
+    return np.kron(weights, weights).astype(np.float32)

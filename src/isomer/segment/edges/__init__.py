@@ -1,1 +1,0 @@
-"""Edges at full resolution: probability maps that follow the image, and alpha mattes."""

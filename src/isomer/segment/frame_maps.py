@@ -1,0 +1,98 @@
+"""The maps of all frames from those of the key frames: interpolated, and with detail."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+
+from isomer.flow import Flow
+from isomer.flow.correspondence import Correspondence, IntermediateFrame
+from isomer.flow.interpolation import interpolate_frame
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability
+from isomer.media import Frame
+from isomer.objects.detail import DetailRefiner
+from isomer.segment import memory
+from isomer.segment.key_frames import FrameMaps, KeyFrame
+from isomer.segment.main_object import keep_main_object
+from isomer.spool import probability_to_uint8
+from isomer.timing import timed
+
+_NEIGHBORS = np.ones((3, 3), np.uint8)
+
+
+class _KeyMap(NamedTuple):
+    rough: Probability
+    detailed: Probability
+
+
+def fill_frames(
+    key_frames: Iterable[tuple[KeyFrame, Probability]],
+    refiner: DetailRefiner,
+    bystanders: bool,
+    fetch: Callable[[Frame], Frame],
+) -> Iterator[FrameMaps]:
+    """Yield the maps of all frames.
+
+    Key frames get detail. The frames between them take it along the flow, unless that is in doubt on the outline.
+
+    Args:
+        key_frames: Key frames in order, each with its probability map.
+        refiner: Adds the detail.
+        bystanders: Whether the map of all objects is needed too.
+        fetch: Returns a frame with its full image.
+    """
+
+    @timed("detail")
+    def refine(frame: Frame, rough: Probability, neighbors: Sequence[Correspondence]) -> Probability:
+        return refiner(frame.decoded, rough, neighbors)
+
+    @timed("interpolation")
+    def fill(between: IntermediateFrame, first: _KeyMap, last: _KeyMap) -> Probability:
+        if not refiner.is_on or _doubt_on_outline(first, last, between) <= memory.RULES.max_outline_doubt:
+            return interpolate_frame(first.detailed, last.detailed, between)
+        rough = interpolate_frame(first.rough, last.rough, between)
+        return refine(between.frame, rough, [between.to_before, between.to_after])
+
+    before: list[_KeyMap] = []  # of the main object, and of all objects if that differs
+    for key_frame, everything in key_frames:
+        frame, interval, (*flows, key_flow) = fetch(key_frame.frame), key_frame.interval, key_frame.flows
+        neighbors = [link for link in (key_frame.to_next, interval and interval.backward) if link]
+        main = keep_main_object(everything)
+        roughs = [main, everything] if bystanders and main is not everything else [main]
+        after = [_KeyMap(rough, refine(frame, rough, neighbors)) for rough in roughs]
+        pairs = _pair_maps(before, after, interval.backward) if interval and flows else []
+        for flow in flows:
+            assert interval is not None
+            between = interval.between.pop(0)  # its memory is free as soon as it is written
+            between = between._replace(frame=fetch(between.frame))
+            yield _to_frame_maps(between.frame, [fill(between, *pair) for pair in pairs], flow)
+            del between
+        yield _to_frame_maps(frame, [key_map.detailed for key_map in after], key_flow)
+        before = after
+        del key_frame, frame
+
+
+def _pair_maps(before: list[_KeyMap], after: list[_KeyMap], link: Correspondence) -> list[tuple[_KeyMap, _KeyMap]]:
+    """Return the maps of two key frames side by side, at the resolution of the flow."""
+
+    def shrink(key_map: _KeyMap) -> _KeyMap:
+        return _KeyMap(*(resize_map(values, *link.confidence.shape) for values in key_map))
+
+    return [(shrink(before[index]), shrink(after[index])) for index in (0, -1)[: max(len(before), len(after))]]
+
+
+def _doubt_on_outline(first: _KeyMap, last: _KeyMap, between: IntermediateFrame) -> float:
+    """Return the mean of 1 minus the confidence of the flow to the better key frame; 0 without an outline."""
+    nearer = (first, between.to_before) if between.position < 0.5 else (last, between.to_after)
+    probability = memory.carry(nearer[0].detailed, nearer[1])
+    outline = cv2.morphologyEx((probability >= 0.5).view(np.uint8), cv2.MORPH_GRADIENT, _NEIGHBORS)
+    return cv2.mean(1 - np.maximum(between.to_before.confidence, between.to_after.confidence), outline)[0]
+
+
+def _to_frame_maps(frame: Frame, maps: list[Probability], flow: Flow | None) -> FrameMaps:
+    values = [probability_to_uint8(probability) for probability in maps]
+    return FrameMaps(frame, values[-1], values[0], flow)

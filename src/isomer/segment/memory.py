@@ -1,0 +1,122 @@
+"""The memory of a shot: what the slow networks returned, carried along the flow until the picture has changed.
+
+It is renewed at every anchor, so it is never older than `ANCHOR_INTERVAL` frames, and a mistake does not last.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.correspondence import Correspondence, extend
+from isomer.flow.key_frames import MAX_KEY_DISTANCE
+from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Probability
+from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
+from isomer.segment.network_input import NetworkInput
+from isomer.timing import timed
+
+_Result = TypeVar("_Result")
+
+
+@dataclass(frozen=True)
+class MemoryRules:
+    """The tuned values of the memory; `benchmarks/options.py` measures each."""
+
+    # changed area of the picture, as a fraction of the object's area, above which the main network runs again
+    max_picture_change: float = 0.1
+    # changed fraction of the object above which the appearance network runs again
+    max_object_change: float = 0.35
+    # factor by which the weight of an earlier map falls with each key frame, where nothing changes
+    persistence: float = 0.6
+    # mean doubt of the flow on the outline, in [0, 1], above which an intermediate frame gets detail of its own
+    max_outline_doubt: float = 0.2
+
+
+RULES = MemoryRules()
+
+
+@dataclass
+class _Recalled(Generic[_Result]):
+    """A network's result for an earlier key frame."""
+
+    result: _Result
+    age: int = 0  # in frames
+    link: Correspondence | None = None  # from the present key frame to that one
+
+    def advance(self, backward: Correspondence, frames: int) -> Correspondence:
+        """Go on to the next key frame, and return the link from there."""
+        self.age, self.link = self.age + frames, extend(self.link, backward)
+        return self.link
+
+
+class Memory:
+    """Gives the key frames of a video their probability maps, and runs the networks only where it is stale.
+
+    Args:
+        compute_appearance: Runs the appearance network; None for no second opinion.
+        key_interval: Largest distance in frames between two runs of the main network.
+
+    Attributes:
+        appearance: The appearance network's result, as it lies in the last key frame.
+    """
+
+    def __init__(self, compute_appearance: AppearanceFunction | None, key_interval: int) -> None:
+        self._compute_appearance, self._key_interval = compute_appearance, key_interval
+        self._map: _Recalled[Probability] | None = None
+        self._opinion: _Recalled[Appearance] | None = None
+        self.appearance: Appearance | None = None
+
+    @timed("memory")
+    def update(
+        self, inputs: NetworkInput, predict: Callable[[], Probability], backward: Correspondence | None, frames: int
+    ) -> Probability:
+        """Return the map of the next key frame, float32 [h, w].
+
+        Args:
+            inputs: Input of the networks.
+            predict: Runs the main network on it.
+            backward: Correspondence to the key frame before; None to start anew, after a cut and at an anchor.
+            frames: Distance to that key frame.
+        """
+        probability = self._recall_map(backward, frames) if backward else None
+        if probability is None:
+            probability = predict()
+            self._map = _Recalled(probability)
+        if self._compute_appearance is None:
+            return probability
+        self.appearance = self._recall_opinion(backward, frames, probability) if backward else None
+        if self.appearance is None:
+            self.appearance = self._compute_appearance(inputs.images[0], inputs.flows[0])
+            self._opinion = _Recalled(self.appearance)
+        return add_logits(probability, self.appearance.logits)
+
+    def _recall_map(self, backward: Correspondence, frames: int) -> Probability | None:
+        """Return the main network's last map as it lies in this frame, or None if it is stale."""
+        assert self._map is not None
+        if self._map.age + frames + MAX_KEY_DISTANCE > self._key_interval:  # the next key frame may be too late
+            return None
+        link, probability = self._map.advance(backward, frames), self._map.result
+        return None if has_changed(probability, link) else resize_map(carry(probability, link), *probability.shape)
+
+    def _recall_opinion(self, backward: Correspondence, frames: int, probability: Probability) -> Appearance | None:
+        """Return the appearance network's last result as it lies in this frame, or None if it is stale."""
+        assert self._opinion is not None
+        link, appearance = self._opinion.advance(backward, frames), self._opinion.result
+        is_object = (carry(appearance.logits, link) > 0) | (resize_map(probability, *link.confidence.shape) >= 0.5)
+        is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > RULES.max_object_change
+        return None if is_stale else appearance.follow(link)
+
+
+def has_changed(probability: Probability, link: Correspondence) -> bool:
+    """Return whether a map is stale. A change anywhere in the picture counts, because somebody may walk in."""
+    return bool(1 - link.confidence.mean() > RULES.max_picture_change * (probability >= 0.5).mean())
+
+
+def carry(values: NDArray[np.float32], link: Correspondence) -> NDArray[np.float32]:
+    """Return a map of another frame as it lies in this one, at the resolution of the flow."""
+    return warp_backward(resize_map(values, *link.confidence.shape), link.flow)

@@ -1,0 +1,54 @@
+"""The recipe of the edge network."""
+
+import numpy as np
+import pytest
+import torch
+from safetensors.torch import load_file
+
+from isomer.networks.edges import TILE
+from isomer.recipes.edges.hair import add_hair
+from isomer.recipes.edges.network import EdgeNetwork
+from isomer.recipes.edges.scenes import SIDE, SceneMaker
+from isomer.recipes.edges.train import ScenePool, compute_errors, train
+from isomer.runtime import Runtime
+from isomer.runtime.network import load_network
+from isomer.weights import BUNDLED_WEIGHTS
+
+
+@pytest.mark.parametrize("backend", ["openvino", "onnx"])
+def test_the_file_in_the_package_is_the_checkpoint(backend, images):
+    network = EdgeNetwork().eval()
+    network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / "edges.safetensors"))
+    ramp = np.tile(np.linspace(0, 255, TILE).astype(np.uint8), (TILE, 1))
+    tiles = np.stack([np.dstack([image[40 : 40 + TILE, 60 : 60 + TILE], ramp]) for image in images[:2]])
+    with torch.no_grad():
+        expected = network(torch.from_numpy(tiles))
+    np.testing.assert_allclose(load_network("edges", Runtime(backend))({"tiles": tiles})[0], expected, atol=0.05)
+
+
+def test_alpha_beyond_a_pure_pixel_is_no_error():
+    truth = torch.tensor([0.0, 1, 0.5, 0])[:, None, None, None].expand(4, 1, TILE, TILE)
+    alpha = torch.tensor([-3.0, 2, 0.5, 0.5])[:, None, None, None].expand(4, 1, TILE, TILE)
+    np.testing.assert_allclose(compute_errors(alpha, truth), [0, 0, 0, 0.5 + 0.25], atol=1e-5)
+
+
+def test_hair_adds_soft_pixels_around_an_object_and_leaves_it_opaque():
+    alpha = np.pad(np.ones((80, 80), np.float32), 56)
+    coats = [
+        add_hair(np.random.default_rng(seed), np.full((192, 192, 3), 99, np.float32), alpha)[1] for seed in range(6)
+    ]
+    assert all(coat[alpha > 0].min() > 0.999 and coat.max() < 1.001 for coat in coats)
+    assert np.median([np.count_nonzero((coat > 0.05) & (coat < 0.95)) for coat in coats]) > 300
+
+
+@pytest.mark.slow
+def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, monkeypatch, capsys):
+    monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
+    monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
+    pool = ScenePool(SceneMaker([scene.render(0)], []), tmp_path / "scenes")
+    for steps in (30, 60):
+        train(EdgeNetwork(), pool, steps, tmp_path / "edges.safetensors")
+    first, second = (line.split() for line in capsys.readouterr().out.splitlines())
+    assert (first[1], second[1]) == ("30/30", "60/60")
+    assert float(second[-1]) < float(first[-1])
+    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 5)
