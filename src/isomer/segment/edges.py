@@ -31,7 +31,7 @@ from isomer.runtime.network import NetworkFunction, load_network
 from isomer.spool import probability_from_uint8
 from isomer.timing import timed
 
-_GRIDS = 256, 384  # limits of `size`: on a finer grid a tile would not span the errors of the maps
+_GRID = 384  # the first grid has about this many cells squared; a coarser one loses the limbs of small objects
 _MARGIN = 8  # cells between the outline and the border of its tile, at least
 _BATCH = 2  # tiles per network call
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
@@ -57,14 +57,10 @@ class EdgeRefiner:
         edges: Kind of edges, see `isomer.options.SegmenterOptions.edges`.
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it.
-        size: The first grid has about this many cells squared.
     """
 
-    def __init__(
-        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, size: int = _GRIDS[1]
-    ) -> None:
+    def __init__(self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None) -> None:
         self._edges, self._runtime, self._window = edges, runtime, window
-        self._size = min(max(size, _GRIDS[0]), _GRIDS[1])
 
     @timed("edges")
     def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
@@ -94,7 +90,7 @@ class EdgeRefiner:
 
     def _estimate(self, image: DecodedImage, values: Image) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
-        cell = min(max(int(math.sqrt(math.prod(image.size)) / self._size + 0.5), 1), *image.size)
+        cell = min(max(int(math.sqrt(math.prod(image.size)) / _GRID + 0.5), 1), *image.size)
         grid = first = self._run(image, values, cell)
         if self._edges == "matte" and cell > 1:
             grid = self._run(image, _enlarge(first, image), (cell + 1) // 2)

@@ -112,7 +112,7 @@ class Segmenter:
         self._refiner = DetailRefiner(preset.detail, self.runtime)
         self._preset = preset
         self._window = None if crop is None else parse_crop(str(crop))
-        self._refine_edges = EdgeRefiner(edges, self.runtime, self._window, preset.size)
+        self._refine_edges = EdgeRefiner(edges, self.runtime, self._window)
         self._takes_small_frames = isinstance(preset.flow, str)  # the estimators of users may need all pixels
         self._ahead = ahead
 
