@@ -72,13 +72,16 @@ def test_an_outline_that_a_user_drew_stays_unless_a_matte_is_requested() -> None
     image, disc = draw_disc(120, 160)
     drawn = probability_to_uint8(np.roll(disc, 3, axis=1))
     assert np.array_equal(refine(image, drawn).alpha_values(), drawn)
-    assert np.mean(refine(image, drawn, "matte").mask() != (disc > 0)) < 0.5 * np.mean((drawn > 0) != (disc > 0))
+    assert np.abs(refine(image, drawn, "matte").alpha - disc).sum() < 0.8 * np.abs(drawn / 255 - disc).sum()
 
 
-def test_a_steep_map_of_a_network_is_refined_all_the_same() -> None:
+def test_a_steep_and_certain_map_gets_soft_edges_but_keeps_its_mask() -> None:
     image, disc = draw_disc(120, 160)
     steep = cv2.blur(probability_to_uint8(np.roll(disc, 3, axis=1)), (2, 2))
-    assert np.mean(refine(image, steep).mask() != (disc > 0)) < 0.5 * np.mean((steep > 127) != (disc > 0))
+    frame = refine(image, steep)
+    assert np.abs(frame.alpha_values() / 255 - disc).sum() < 0.8 * np.abs(steep / 255 - disc).sum()
+    assert frame.mask()[steep == 255].all()
+    assert not frame.mask()[steep == 0].any()
 
 
 def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:
