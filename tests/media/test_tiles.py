@@ -3,7 +3,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from isomer.media.images.tiles import find_tiles, max_pool, min_pool
+from isomer.media.images.tiles import find_tiles, max_pool
 
 SHAPES = [(1, 1), (3, 40), (64, 64), (203, 317)]
 
@@ -33,12 +33,12 @@ def test_a_grid_is_sampled_at_the_positions_of_the_pixels() -> None:
     batches = list(find_tiles(mask, 7))
     assert len(batches) > 1
     for tiles in batches:
-        np.testing.assert_allclose(tiles.sample(grid, np.s_[30:210, 50:310]), tiles.positions(), atol=0.2)
+        positions = [tiles.take(np.ascontiguousarray(axis)) for axis in np.indices(mask.shape, np.float32)[::-1]]
+        np.testing.assert_allclose(tiles.sample(grid, np.s_[30:210, 50:310]), positions, atol=0.2)
 
 
 @pytest.mark.parametrize("shape", SHAPES)
-@pytest.mark.parametrize(("pool", "select"), [(max_pool, np.max), (min_pool, np.min)])
-def test_pooling_returns_the_extreme_value_of_each_tile(shape: tuple[int, int], pool, select) -> None:
+def test_pooling_returns_the_largest_value_of_each_tile(shape: tuple[int, int]) -> None:
     values = np.random.default_rng(0).integers(0, 256, shape, dtype=np.uint8)
-    expected = [[select(values[y : y + 5, x : x + 5]) for x in range(0, shape[1], 5)] for y in range(0, shape[0], 5)]
-    assert pool(values, 5).tolist() == expected
+    expected = [[np.max(values[y : y + 5, x : x + 5]) for x in range(0, shape[1], 5)] for y in range(0, shape[0], 5)]
+    assert max_pool(values, 5).tolist() == expected

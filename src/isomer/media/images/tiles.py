@@ -66,11 +66,6 @@ class Tiles:
         values = cv2.split(cv2.remap(grid, x, y, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE))
         return np.asarray(np.array(values, np.float32).swapaxes(1, 2) @ _corner_weights(self.side), np.float32)
 
-    def positions(self) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
-        """Return the column and the row of each pixel."""
-        rows, columns = np.indices((self.side, self.side), np.float32).reshape(2, -1)
-        return self._lefts[:, None] + columns, self._tops[:, None] + rows
-
     def _runs(self, image: NDArray[Any]) -> NDArray[np.void]:
         """Return a view with one item per pixel of the image: the bytes of `side` pixels from there on."""
         count = image.shape[0] * image.shape[1]
@@ -82,18 +77,7 @@ class Tiles:
 def find_tiles(mask: NDArray[np.uint8], side: int) -> Iterator[Tiles]:
     """Yield batches of the tiles that have a nonzero pixel of a mask [H, W]."""
     side = min(side, *mask.shape)
-    return select_tiles(max_pool(mask, side), side, mask.shape)
-
-
-def select_tiles(is_selected: NDArray[Any], side: int, shape: tuple[int, ...]) -> Iterator[Tiles]:
-    """Yield batches of tiles.
-
-    Args:
-        is_selected: Nonzero for the tiles to yield, of the shape that `max_pool` returns.
-        side: Side of the tiles in pixels, at most that of the frame.
-        shape: Height and width of the frame.
-    """
-    height, width = shape
+    is_selected, (height, width) = max_pool(mask, side), mask.shape
     rows, columns = np.divmod(np.flatnonzero(is_selected > 0), is_selected.shape[1])
     tops, lefts = np.minimum(rows * side, height - side), np.minimum(columns * side, width - side)
     count = max(1, _BATCH // side**2)
@@ -103,21 +87,12 @@ def select_tiles(is_selected: NDArray[Any], side: int, shape: tuple[int, ...]) -
 
 def max_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
     """Return the largest value in each tile of a map [H, W], as [ceil(H / side), ceil(W / side)]."""
-    return _pool(np.maximum, values, side)
-
-
-def min_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
-    """Return the smallest value in each tile, as `max_pool` does the largest."""
-    return _pool(np.minimum, values, side)
-
-
-def _pool(function: np.ufunc, values: NDArray[_Value], side: int) -> NDArray[_Value]:
     for _ in range(2):
         count, rest = divmod(len(values), side)
         pooled = np.empty((count + bool(rest), values.shape[1]), values.dtype)
-        function.reduce(values[: count * side].reshape(count, side, values.shape[1]), 1, out=pooled[:count])
+        np.maximum.reduce(values[: count * side].reshape(count, side, values.shape[1]), 1, out=pooled[:count])
         if rest:
-            function.reduce(values[-rest:], 0, out=pooled[-1])
+            np.maximum.reduce(values[-rest:], 0, out=pooled[-1])
         values = np.asarray(cv2.transpose(pooled), values.dtype)
     return values
 

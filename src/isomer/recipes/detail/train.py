@@ -16,11 +16,10 @@ import numpy as np
 import torch
 import torch.nn.functional as F
 from numpy.typing import NDArray
-from safetensors.torch import load_file, save_file
+from safetensors.torch import load_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
-from isomer.files import atomic_path
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import downscale
 from isomer.model.encoders.inverted import EfficientNetLite0
@@ -32,6 +31,7 @@ from isomer.recipes.detail.convert import export_detail
 from isomer.recipes.detail.network import DetailNetwork
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
 from isomer.recipes.detail.samples import CloseUpSampler
+from isomer.recipes.progress import TrainingProgress
 from isomer.segment import Segmenter
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
@@ -54,14 +54,10 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
     rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
     groups = [{"params": list(network.blocks.parameters())}, {"params": rest}]
     optimizer = torch.optim.AdamW(groups, betas=(0.9, 0.98), weight_decay=0.02, fused=True)
-    average, start, state = MovingAverage(network, 0.995), 0, weights.with_suffix(".state")
-    parts: tuple[torch.nn.Module | torch.optim.Optimizer, ...] = network, average.model, optimizer
-    if state.exists():
-        start, *stored = torch.load(state, weights_only=True)
-        for part, values in zip(parts, stored, strict=True):
-            part.load_state_dict(values)
+    average = MovingAverage(network, 0.995)
+    progress = TrainingProgress(network, average.model, optimizer, weights)
     losses = []
-    for step in range(start + 1, steps + 1):
+    for step in range(progress.resume() + 1, steps + 1):
         remaining = (steps + 1 - step) / (_DECAY * steps)
         for group, rate in zip(optimizer.param_groups, _RATES, strict=True):
             group["lr"] = rate * min(step / 100, 1, remaining)
@@ -74,10 +70,7 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
         losses.append(loss.item())
         if step % _SAVE_EVERY == 0 or step == steps:
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
-            with atomic_path(state) as temporary:
-                torch.save([step, *(part.state_dict() for part in parts)], temporary)
-            with atomic_path(weights) as temporary:
-                save_file({name: value.contiguous() for name, value in average.model.state_dict().items()}, temporary)
+            progress.save(step)
     return average.model
 
 

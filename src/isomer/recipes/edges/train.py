@@ -16,7 +16,7 @@ from pathlib import Path
 import numpy as np
 import torch
 import torch.nn.functional as F
-from safetensors.torch import load_file, save_file
+from safetensors.torch import load_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
@@ -29,6 +29,7 @@ from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
 from isomer.recipes.edges.samples import draw_sample, find_outline
 from isomer.recipes.edges.scenes import SceneMaker
+from isomer.recipes.progress import TrainingProgress
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.synthetic.scene import Image
 from isomer.training.ema import MovingAverage
@@ -73,15 +74,11 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
     # The fastest layout for convolutions; PyTorch's stub lacks the argument.
     network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
     optimizer = torch.optim.AdamW(network.parameters(), betas=(0.9, 0.98), weight_decay=0.02, fused=True)
-    average, start, state = MovingAverage(network, 0.998), 0, weights.with_suffix(".state")
-    parts: tuple[torch.nn.Module | torch.optim.Optimizer, ...] = network, average.model, optimizer
-    if state.exists():
-        start, *stored = torch.load(state, weights_only=True)
-        for part, values in zip(parts, stored, strict=True):
-            part.load_state_dict(values)
+    average = MovingAverage(network, 0.998)
+    progress = TrainingProgress(network, average.model, optimizer, weights)
     losses, fine = [], torch.empty(0, TILE, TILE, 4, dtype=torch.uint8)
     fine_truth = torch.empty(0, 1, TILE, TILE)
-    for step in range(start + 1, steps + 1):
+    for step in range(progress.resume() + 1, steps + 1):
         optimizer.param_groups[0]["lr"] = _RATE * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
         tiles, targets = pool.draw_batch(step)
         # The second pass of the step before shares the batch, so that both have the same batch statistics.
@@ -100,10 +97,7 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         fine[..., 3] = (255 * alpha.detach()[:_FINE, 0, middle, middle].clamp(0, 1)).round()
         if step % _SAVE_EVERY == 0 or step == steps:
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
-            with atomic_path(state) as temporary:
-                torch.save([step, *(part.state_dict() for part in parts)], temporary)
-            with atomic_path(weights) as temporary:
-                save_file({name: value.contiguous() for name, value in average.model.state_dict().items()}, temporary)
+            progress.save(step)
     return average.model
 
 
