@@ -221,9 +221,10 @@ def clip(tmp_path: Path, color_network: None) -> Path:
     return folder
 
 
-def test_every_output_contains_only_the_selected_objects(clip: Path, tmp_path: Path) -> None:
+@pytest.mark.parametrize("key_interval", [1, None])  # with 1, the edges add a part of the green box as it pops up
+def test_every_output_contains_only_the_selected_objects(key_interval: int | None, clip: Path, tmp_path: Path) -> None:
     formats = ["masks", "palette", "probabilities", "cutouts"]
-    options = {"keep": ["1", "3"], "drop": ["largest"], "key_interval": 5}  # the green box pops up in a key frame
+    options = {"keep": ["1", "3"], "drop": ["largest"], "key_interval": key_interval}
     segment_video(clip, tmp_path / "out", formats=formats, objects=True, **options)
     truth = [truth for _, truth in render_boxes(BOXES, 20)]
     for position, frame in enumerate(open_frames(clip)):

@@ -17,6 +17,7 @@ from isomer.objects.tracked_object import FrameTime, MapSequence, TrackedObject
 
 _SHORT_SIDE = 256  # short side of label maps in pixels: that of the flow along which objects are tracked
 _MAX_DISTANCE = 3  # pixels of a label map within which a pixel without a label belongs to the nearest object
+_EDGE_REACH = 24  # the same for the pixels of an output, whose outline the edge network may have moved that far
 _MIN_PRESENCE = 0.25  # fraction of the frames of the longest object for which a central object must be visible
 _MAX_DELAY = 0.5  # seconds, or fraction of a frame, that a time may be after the last frame
 _FADE = (5, 5)  # width and height in pixels of the soft border of removed objects
@@ -45,7 +46,7 @@ class VideoObjects:
             labels = self.labels[position]
             if selected is not None:
                 labels = np.where(np.isin(labels, list(selected)), labels, 0).astype(np.uint8)
-            yield frame.replace(labels=upsample_labels(labels, frame.mask(threshold)), names=names)
+            yield frame.replace(labels=upsample_labels(labels, frame.mask(threshold), _EDGE_REACH), names=names)
 
     def common_name(self, selected: Collection[int]) -> str | None:
         """Return the name of some objects if all have the same."""
@@ -163,11 +164,11 @@ def tracking_size(frame: Frame) -> tuple[int, int]:
     return max(1, round(height * scale)), max(1, round(width * scale))
 
 
-def upsample_labels(labels: LabelMap, mask: NDArray[np.bool_]) -> LabelMap:
+def upsample_labels(labels: LabelMap, mask: NDArray[np.bool_], reach: int = _MAX_DISTANCE) -> LabelMap:
     """Return the labels of a mask [H, W] from a smaller label map [h, w]: at each pixel the object there or nearby."""
     if not labels.any():
         return np.zeros(mask.shape, np.uint8)
-    extended = np.where(_distance_to_objects(labels) <= _MAX_DISTANCE, extend_labels(labels), 0).astype(np.uint8)
+    extended = np.where(_distance_to_objects(labels) <= reach, extend_labels(labels), 0).astype(np.uint8)
     return np.where(mask, resize_labels(extended, mask.shape), 0).astype(np.uint8)
 
 
