@@ -54,9 +54,11 @@ ROWS: dict[str, dict[str, Any]] = {
     "flow, 5 refinements": {"flow": DISFlow(refinements=5)},
     "step 1": {"max_step": 1},
     "memory: main network on every key frame": {"rules": {"max_picture_change": -1.0}},
-    "memory: DINOv2 on every key frame": {"rules": {"max_object_change": -1.0}},
+    "memory: DINOv2 on every key frame": {"rules": {"max_object_change": -1.0, "min_agreement": 1.0}},
+    "memory: DINOv2 does not rest": {"rules": {"min_agreement": 1.0}},
     "memory: no earlier maps but the last": {"rules": {"persistence": 0.0}},
     "memory: detail in every frame": {"rules": {"max_outline_doubt": -1.0}},
+    "memory: edges anew in every frame": {"rules": {"max_tile_change": -1.0}},
 }
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 from collections.abc import Generator, Iterable, Iterator
+from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from queue import SimpleQueue
 from threading import Event, Semaphore, Thread
@@ -33,6 +34,10 @@ class Stages(ExitStack):
     def prefetch(self, items: Iterable[T], ahead: int | None = None) -> Iterator[T]:
         """Add a stage that prepares the items; `ahead` replaces that of the pipeline."""
         return self.enter_context(closing(prefetch(items, self.ahead if ahead is None else ahead)))
+
+    def add_executor(self) -> Executor | None:
+        """Add a thread for work beside the stages that are added later; None if the pipeline has no threads."""
+        return self.enter_context(ThreadPoolExecutor(1, "isomer-beside")) if self.ahead else None
 
 
 def prefetch(items: Iterable[T], ahead: int = 2) -> Generator[T, None, None]:

@@ -124,18 +124,28 @@ def panning(count: int) -> list[Frame]:
     return [frame(i, np.ascontiguousarray(wide[:, 2 * i : 2 * i + 160])) for i in range(count)]
 
 
-def test_flow_leads_to_both_key_frames() -> None:
-    frames, matcher = panning(5), KeyFrameMatcher(size=320)
+@pytest.mark.parametrize("distance", [4, 7, 9, 11])  # from 7 on the key frames are calm, and flows span three frames
+def test_flow_leads_to_both_key_frames(distance: int) -> None:
+    frames, matcher = panning(distance + 1), KeyFrameMatcher(size=320)
     assert matcher([], frames[0], starts_shot=True) is None
-    interval = matcher(frames[1:4], frames[4], starts_shot=False)
+    interval = matcher(frames[1:-1], frames[-1], starts_shot=False)
     assert interval
-    assert [item.frame.index for item in interval.between] == [1, 2, 3]
-    assert [item.position for item in interval.between] == [0.25, 0.5, 0.75]
-    expected = [(interval.forward, -8), (interval.backward, 8)]
-    for offset, item in enumerate(interval.between, 1):
-        expected += [(item.to_before, 2 * offset), (item.to_after, 2 * offset - 8)]
+    between = list(interval.between)
+    assert [(item.frame.index, item.position) for item in between] == [(n, n / distance) for n in range(1, distance)]
+    expected = [(interval.forward, -2 * distance), (interval.backward, 2 * distance)]
+    for offset, item in enumerate(between, 1):
+        expected += [(item.to_before, 2 * offset), (item.to_after, 2 * (offset - distance))]
     for correspondence, x in expected:
         assert np.median(correspondence.flow[..., 0]) == pytest.approx(x, abs=0.2)
+
+
+def test_a_flash_between_calm_key_frames_lowers_the_confidence_of_its_own_frame_only() -> None:
+    frames, matcher = panning(10), KeyFrameMatcher(size=320)
+    frames[4] = frame(4, 255 - frames[4].image // 2)
+    matcher([], frames[0], starts_shot=True)
+    interval = matcher(frames[1:-1], frames[-1], starts_shot=False)
+    assert interval
+    assert [item.frame.index for item in interval.between if np.median(item.to_before.confidence) < 0.9] == [4]
 
 
 def test_confidence_is_high_where_frames_agree_and_low_elsewhere() -> None:

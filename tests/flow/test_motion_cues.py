@@ -44,4 +44,4 @@ def test_flow_between_key_frames_follows_an_object_farther_than_its_size():
     interval = matcher(between, last, starts_shot=False)
     assert np.allclose(interval.forward.flow[100, 170], (70, 0), atol=2)
     assert np.allclose(interval.backward.flow[100, 240], (-70, 0), atol=2)
-    assert np.allclose(interval.between[2].to_after.flow[100, 191], (49, 0), atol=2)
+    assert np.allclose(list(interval.between)[2].to_after.flow[100, 191], (49, 0), atol=2)

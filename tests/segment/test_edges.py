@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from itertools import repeat
+
 import cv2
 import numpy as np
 import pytest
@@ -7,6 +9,7 @@ import torch
 from edge_scene import KINDS, draw_edge_scene
 from edges import score
 
+from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import RGBImage
 from isomer.networks.edges import TILE
@@ -106,6 +109,38 @@ def test_frames_of_any_size_get_alpha_of_their_size(size: tuple[int, int], edges
     rng = np.random.default_rng(0)
     frame = refine(rng.integers(0, 256, (*size, 3), np.uint8), rng.integers(0, 256, (4, 6), np.uint8), edges)
     assert frame.alpha_values().shape == frame.probability.shape == size
+
+
+@pytest.mark.parametrize(("speed", "max_runs"), [(0.05, 0.35), (3, 1.2)])
+def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_runs: float) -> None:
+    image, disc = draw_disc(200, 320)
+    refiner, calls = EdgeRefiner("refined"), []
+    network = refiner._network
+    refiner._network = lambda inputs: calls.append(None) or network(inputs)
+    errors, runs = [], []
+    for refine_frame in refiner, refiner.start_video():
+        calls.clear()
+        errors.append(0)
+        for index in range(12):
+            shift = np.float32([[1, 0, speed * index], [0, 1, 0]])
+            moved, truth = (cv2.warpAffine(x, shift, (320, 200), borderMode=cv2.BORDER_REFLECT) for x in (image, disc))
+            errors[-1] += np.abs(
+                refine_frame(Frame(index, moved, 0, ""), coarsen(truth)).alpha_values() - 255 * truth
+            ).sum()
+        runs.append(len(calls))
+    assert runs[1] <= max_runs * runs[0]
+    assert errors[1] < 1.15 * errors[0]
+
+
+def test_edges_forget_the_frames_before_an_anchor() -> None:
+    image, disc = draw_disc(96, 160)
+    noise = np.random.default_rng(1).integers(0, 4, (ANCHOR_INTERVAL + 2, *image.shape), np.uint8)
+    frames, refiner = [Frame(0, noisy, 0, "") for noisy in image + noise], EdgeRefiner("refined")
+    whole, shard = (
+        [frame.alpha_values() for frame in map(refiner.start_video(), part, repeat(coarsen(disc)))][-2:]
+        for part in (frames, frames[ANCHOR_INTERVAL:])
+    )
+    assert np.array_equal(whole, shard)
 
 
 def test_pixels_are_computed_as_in_the_training() -> None:

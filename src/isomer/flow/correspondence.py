@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import accumulate, count
+from collections import deque
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, pairwise
 from typing import NamedTuple
 
 import cv2
@@ -11,11 +12,17 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow
+from isomer.flow.key_frames import CALM_DISTANCE
 from isomer.flow.warp import warp_backward, warp_flow
 from isomer.media import Frame
 
 _MIN_SHORT_SIDE, _MAX_SHORT_SIDE = 192, 256
 """Limits of the short side of the images on which the flow is estimated, in pixels."""
+
+_CALM_STEP = 3
+"""Frames that one estimate of the flow spans between calm key frames, see `CALM_DISTANCE`."""
+_LOST_SIDE, _LOST_CONFIDENCE = 12, 0.3
+"""It has lost something if a square of this side, in pixels, has no more than this mean confidence."""
 
 _DIFFERENCE = 20.0
 """Gray levels, averaged over 3 x 3 pixels, at which the confidence is exp(-1).
@@ -61,12 +68,12 @@ class KeyFrameInterval(NamedTuple):
     Attributes:
         forward: Correspondence from the first key frame to the second.
         backward: Correspondence from the second key frame to the first.
-        between: Intermediate frames in order.
+        between: Intermediate frames in order, once: each leaves the memory when it is taken.
     """
 
     forward: Correspondence
     backward: Correspondence
-    between: list[IntermediateFrame]
+    between: Iterator[IntermediateFrame]
 
 
 class KeyFrameMatcher:
@@ -94,12 +101,22 @@ class KeyFrameMatcher:
         if before is None or starts_shot:
             return None
         grays = [before, *map(self.gray, frames), after]
-        steps = list(map(self.link, grays[1:], grays))  # longer jumps would lose fast objects
-        *to_before, backward = accumulate(steps, _join)
-        *to_after, forward = accumulate(map(_invert, reversed(steps)), _join)
-        positions = (i / (len(frames) + 1) for i in count(1))
-        between = map(IntermediateFrame, frames, positions, to_before, reversed(to_after))
-        return KeyFrameInterval(forward, backward, list(between))
+        stops, steps = zip(*self._link_steps(grays), strict=True)
+        at_rest = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
+        to_before = [at_rest, *accumulate(steps, _join)]
+        to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), at_rest]
+        links = deque(zip((0, *stops), to_before, to_after, strict=True))
+        return KeyFrameInterval(to_after[0], to_before[-1], _fill_steps(deque(frames), grays, links))
+
+    def _link_steps(self, grays: list[NDArray[np.uint8]]) -> Iterator[tuple[int, Correspondence]]:
+        """Yield numbers of frames, each with the link to the one before in this row; long jumps lose fast objects."""
+        last = len(grays) - 1
+        for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
+            step = self.link(grays[stop], grays[start])
+            if stop - start == 1 or cv2.blur(step.confidence, (_LOST_SIDE, _LOST_SIDE)).min() > _LOST_CONFIDENCE:
+                yield stop, step
+            else:
+                yield from ((n + 1, self.link(grays[n + 1], grays[n])) for n in range(start, stop))
 
     def between(
         self, frame: Frame, position: float, before: NDArray[np.uint8], after: NDArray[np.uint8]
@@ -115,6 +132,20 @@ class KeyFrameMatcher:
     def link(self, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
         """Return the correspondence from one `gray` image to another one of the same size."""
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
+
+
+def _fill_steps(
+    frames: deque[Frame], grays: list[NDArray[np.uint8]], links: deque[tuple[int, Correspondence, Correspondence]]
+) -> Iterator[IntermediateFrame]:
+    """Yield the frames of an interval, given the links of some to both key frames; between them motion is even."""
+    for number in range(1, len(grays) - 1):
+        if number == links[1][0]:
+            links.popleft()
+        (start, *first), (stop, *last) = links[0], links[1]
+        if weight := (number - start) / (stop - start):
+            flows = (cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in zip(first, last, strict=True))
+            first = list(map(_add_confidence, flows, [grays[number]] * 2, (grays[0], grays[-1])))
+        yield IntermediateFrame(frames.popleft(), number / (len(grays) - 1), *first)
 
 
 def extend(link: Correspondence | None, step: Correspondence) -> Correspondence:

@@ -5,7 +5,7 @@ Where little moves, the average of two warped maps is about as good as a map of 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
 
 import numpy as np
 
@@ -19,7 +19,7 @@ _MIN_CONFIDENCE = np.float32(1e-3)
 
 
 def interpolate(
-    before: Probability, after: Probability, between: Sequence[IntermediateFrame]
+    before: Probability, after: Probability, between: Iterable[IntermediateFrame]
 ) -> Iterator[tuple[Frame, Probability]]:
     """Yield the frames between two key frames, each with its probability map at the resolution of the flow.
 

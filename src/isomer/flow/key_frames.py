@@ -23,7 +23,7 @@ _MAX_MOTION = 20 / 256
 
 On six sequences of DAVIS it makes 37 % of the frames key frames.
 """
-_CALM_DISTANCE, _CALM_MOTION = 6, 12 / 256
+CALM_DISTANCE, _CALM_MOTION = 6, 12 / 256
 """Key frames that are more frames apart than the first have no more motion between them than the second."""
 
 ANCHOR_INTERVAL = 48
@@ -135,7 +135,7 @@ def _process_shot(
             elif motion > _FAST:
                 step = max(step // 2, 1)
             speed = max(motion, 1e-9) / max(key.steps[0], 1)
-            distance = min(max_motion / speed, max(_CALM_MOTION / speed, _CALM_DISTANCE), key_interval)
+            distance = min(max_motion / speed, max(_CALM_MOTION / speed, CALM_DISTANCE), key_interval)
             to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
             next_key = position + min(max(int(distance), 1), to_anchor)
         past.appendleft(upcoming.popleft()[1])

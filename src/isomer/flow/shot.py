@@ -93,14 +93,15 @@ class Shot:
         match([], first, starts_shot=True)
         interval = match(between, last, starts_shot=False)
         assert interval is not None
-        middle = interval.between[len(between) // 2]
+        intermediate_frames = list(interval.between)
+        middle = intermediate_frames[len(between) // 2]
         one, other = (
             warp_backward(resize_map(values, *link.confidence.shape), link.flow) >= 0.5
             for values, link in ((start_map, middle.to_before), (end_map, middle.to_after))
         )
         if (one.any() or other.any()) and iou(one, other) < _MIN_AGREEMENT:
             return None
-        return {frame.index: values for frame, values in interpolate(start_map, end_map, interval.between)}
+        return {frame.index: values for frame, values in interpolate(start_map, end_map, intermediate_frames)}
 
     def _select_keys(self, block: int) -> list[int]:
         """Return the key frames of a block. They depend on no other block, so that no other has to be read."""

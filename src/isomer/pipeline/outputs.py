@@ -80,7 +80,7 @@ def read_results(
     selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
     window = None if options.crop is None else parse_crop(str(options.crop))
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window)
+    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window).start_video()
 
     def refine(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
         if not results.has_old_edges or options.edges == "map":

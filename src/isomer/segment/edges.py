@@ -1,15 +1,16 @@
 """Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
 
 It runs on a grid of a few pixels per cell, and returns alpha with its slope by luma. Only the soft pixels are computed
-from these, so the time grows with the length of the outline, and hardly with the size of the frame.
+from these, so the time grows with the length of the outline, and hardly with the size of the frame. A tile's result is
+remembered while its part of the picture is at rest: the slope follows small motion, and the outline stays calm.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import cached_property, lru_cache
-from itertools import product
+from itertools import count, product
 from typing import Any, NamedTuple
 
 import cv2
@@ -17,6 +18,7 @@ import numpy as np
 from numpy.lib.stride_tricks import sliding_window_view
 from numpy.typing import NDArray
 
+from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
 from isomer.masks import Window
 from isomer.media import Frame, SegmentedFrame
@@ -24,10 +26,11 @@ from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
 from isomer.media.images.tiles import max_pool
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
-from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.edges import LUMA, SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import NetworkFunction, load_network
+from isomer.segment import memory
 from isomer.spool import probability_from_uint8
 from isomer.timing import timed
 
@@ -40,6 +43,35 @@ _CERTAIN = 5  # distance of a map from 0 or 255 up to which a cell stays on its 
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
+_CHANGE = np.array(
+    [1, 1, 1, 0.25], np.float32
+)  # weights of RGB and of the map, which has more contrast and less to tell
+_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)
+
+
+class _Tile(NamedTuple):
+    """A part of a grid with the network's result for it."""
+
+    window: Window
+    inputs: Image  # RGB and the map, [TILE, TILE, 4]
+    outputs: NDArray[np.float32]  # alpha and its slope, times `TILE_WEIGHTS`, [2, TILE, TILE]
+
+    def is_at_rest(self, inputs: Image) -> bool:
+        """Return whether the result holds for the inputs of another frame's grid."""
+        change = cv2.resize(cv2.absdiff(inputs[self.window], self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
+        return bool((change * _CHANGE).max() <= memory.RULES.max_tile_change)
+
+    def follow(self, inputs: Image) -> NDArray[np.float32]:
+        """Return the outputs for these inputs: alpha changes with luma."""
+        outputs = self.outputs.copy()
+        outputs[0] += outputs[1] * cv2.transform(
+            cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F), _TO_ALPHA
+        )
+        return outputs
+
+
+_Tiles = dict[int, list[_Tile]]
+"""The tiles of the frame before, by the side of their grid's cells."""
 
 
 class _Grid(NamedTuple):
@@ -52,7 +84,7 @@ class _Grid(NamedTuple):
 
 
 class EdgeRefiner:
-    """Turns the probability maps of frames into segmented frames. A frame's result depends on no other frame.
+    """Turns the probability maps of frames into segmented frames.
 
     Args:
         edges: Kind of edges, see `isomer.options.SegmenterOptions.edges`.
@@ -63,19 +95,33 @@ class EdgeRefiner:
     def __init__(self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None) -> None:
         self._edges, self._runtime, self._window = edges, runtime, window
 
-    @timed("edges")
     def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size."""
+        return self._refine(frame, values, {})
+
+    def start_video(self) -> Callable[[Frame, Image], SegmentedFrame]:
+        """Return the same function for the frames of one video, in order, which remembers the frames before."""
+        positions, tiles = count(), _Tiles()
+
+        def refine(frame: Frame, values: Image) -> SegmentedFrame:
+            if next(positions) % MAX_KEY_DISTANCE == 0:  # so also at each anchor
+                tiles.clear()
+            return self._refine(frame, values, tiles)
+
+        return refine
+
+    @timed("edges")
+    def _refine(self, frame: Frame, values: Image, tiles: _Tiles) -> SegmentedFrame:
         width, height = frame.size
         if self._edges == "map":
             with timed("upsample"):
                 return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
         if self._window is None:
-            alpha, is_far = self._estimate(frame.decoded, values)
+            alpha, is_far = self._estimate(frame.decoded, values, tiles)
         else:
             part = np.asarray(cv2.resize(values, frame.size), np.uint8)[self._window]
             alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
-            alpha[self._window], is_far_in_part = self._estimate(frame.decoded.crop(self._window), part)
+            alpha[self._window], is_far_in_part = self._estimate(frame.decoded.crop(self._window), part, tiles)
             is_far[self._window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
         soft = SoftAlpha(alpha) if self._edges == "matte" else None
         return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
@@ -89,16 +135,16 @@ class EdgeRefiner:
     def _network(self) -> NetworkFunction:
         return load_network("edges", self._runtime, threads=max(usable_cores() // 4, 1))
 
-    def _estimate(self, image: DecodedImage, values: Image) -> tuple[Image, Image]:
+    def _estimate(self, image: DecodedImage, values: Image, tiles: _Tiles) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
         cell = min(max(int(math.sqrt(math.prod(image.size)) / _GRID + 0.5), 1), *image.size)
-        grid = first = self._run(image, values, cell)
+        grid = first = self._run(image, values, cell, tiles)
         if self._edges == "matte" and cell > 1:
-            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2)
+            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2, tiles)
         alpha = _enlarge(_keep_certain_sides(grid, values), image)
         return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
 
-    def _run(self, image: DecodedImage, values: Image, cell: int) -> _Grid:
+    def _run(self, image: DecodedImage, values: Image, cell: int, tiles: _Tiles) -> _Grid:
         """Run the network on a grid; the outline of the map is where it passes 127.5."""
         width, height = image.size
         columns, rows = width // cell, height // cell
@@ -106,27 +152,35 @@ class EdgeRefiner:
         rough = downscale(covered, (columns, rows))
         colors = image.resize((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
         borders = _MARGIN, max(_MARGIN, TILE - rows), _MARGIN, max(_MARGIN, TILE - columns)
-        inputs = cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT)
+        inputs = np.asarray(cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT))
         padded = np.asarray(cv2.copyMakeBorder(rough, *borders, cv2.BORDER_REFLECT), np.uint8)
         cv2.insertChannel(padded, inputs, 3)
         inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
         outline = np.zeros_like(padded)
         outline[inner] = _find_outline(rough > 127)
-        windows = list(_place_tiles(outline))
+        at_rest = [tile for tile in tiles.get(cell, ()) if tile.is_at_rest(inputs)]
+        for tile in at_rest:
+            outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
+        computed = list(self._compute_tiles(inputs, list(_place_tiles(outline))))
+        tiles[cell] = at_rest + computed
+        windows = [tile.window for tile in tiles[cell]]
+        outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
         sums, weights = np.zeros((2, *padded.shape), np.float32), np.zeros(padded.shape, np.float32)
-        for start in range(0, len(windows), _BATCH):
-            batch, tiles = windows[start : start + _BATCH], np.zeros((_BATCH, TILE, TILE, 4), np.uint8)
-            tiles[: len(batch)] = [inputs[window] for window in batch]
-            outputs = self._network({"tiles": tiles})[0] * TILE_WEIGHTS
-            for window, output in zip(batch, outputs, strict=False):
-                sums[:, window[0], window[1]] += output
-                weights[window] += TILE_WEIGHTS
+        for window, output in zip(windows, outputs, strict=True):
+            sums[:, window[0], window[1]] += output
+            weights[window] += TILE_WEIGHTS
         alpha, slope = (padded > 127).astype(np.float32), np.zeros_like(weights)
         for window in windows:
             total = np.maximum(weights[window], np.float32(_MIN_WEIGHT))
             alpha[window] = (sums[0][window] + (total - weights[window]) * (padded[window] > 127)) / total
             slope[window] = sums[1][window] / total
         return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
+
+    def _compute_tiles(self, inputs: Image, windows: list[Window]) -> Iterator[_Tile]:
+        for start in range(0, len(windows), _BATCH):
+            batch, parts = windows[start : start + _BATCH], np.zeros((_BATCH, TILE, TILE, 4), np.uint8)
+            parts[: len(batch)] = [inputs[window] for window in batch]
+            yield from map(_Tile, batch, parts, self._network({"tiles": parts})[0] * TILE_WEIGHTS)
 
 
 def _find_outline(mask: NDArray[np.bool_]) -> Image:
@@ -145,8 +199,8 @@ def _keep_certain_sides(grid: _Grid, values: Image) -> _Grid:
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
     """Return alpha as the map has it around outlines that go from 0 to 255 at once, which only users draw."""
     is_drawn = (cv2.morphologyEx(values, cv2.MORPH_GRADIENT, _NEIGHBORS[:2, :2]) == 255).view(np.uint8)
-    count = np.count_nonzero(is_drawn)
-    if not count or count < _MIN_DRAWN * np.count_nonzero(_find_outline(values > 127)):
+    length = np.count_nonzero(is_drawn)
+    if not length or length < _MIN_DRAWN * np.count_nonzero(_find_outline(values > 127)):
         return alpha
     distances = cv2.distanceTransform(1 - is_drawn, cv2.DIST_C, 3) * (len(alpha) / len(values))
     is_near = cv2.resize(

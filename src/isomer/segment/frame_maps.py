@@ -67,7 +67,7 @@ def fill_frames(
         pairs = _pair_maps(before, after, interval.backward) if interval and flows else []
         for flow in flows:
             assert interval is not None
-            between = interval.between.pop(0)  # its memory is free as soon as it is written
+            between = next(interval.between)
             between = between._replace(frame=fetch(between.frame))
             yield _to_frame_maps(between.frame, [fill(between, *pair) for pair in pairs], flow)
             del between

@@ -6,7 +6,9 @@ It is renewed at every anchor, so it is never older than `ANCHOR_INTERVAL` frame
 from __future__ import annotations
 
 from collections.abc import Callable
+from concurrent.futures import Executor
 from dataclasses import dataclass
+from functools import partial
 from typing import Generic, TypeVar
 
 import numpy as np
@@ -15,7 +17,7 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence, extend
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability
+from isomer.masks import Probability, iou
 from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
 from isomer.segment.network_input import NetworkInput
 from isomer.timing import timed
@@ -31,10 +33,15 @@ class MemoryRules:
     max_picture_change: float = 0.1
     # changed fraction of the object above which the appearance network runs again
     max_object_change: float = 0.35
+    # IoU of the masks with and without its result above which it rests, for this many frames, whatever changes
+    min_agreement: float = 0.8
+    agreement_frames: int = 24
     # factor by which the weight of an earlier map falls with each key frame, where nothing changes
     persistence: float = 0.6
     # mean doubt of the flow on the outline, in [0, 1], above which an intermediate frame gets detail of its own
     max_outline_doubt: float = 0.2
+    # mean change of any 8 x 8 cells of a tile, in levels of 255, above which the edge network runs on it again
+    max_tile_change: float = 8
 
 
 RULES = MemoryRules()
@@ -60,13 +67,19 @@ class Memory:
     Args:
         compute_appearance: Runs the appearance network; None for no second opinion.
         key_interval: Largest distance in frames between two runs of the main network.
+        executor: Runs the appearance network beside the main network; None to run one after the other.
 
     Attributes:
         appearance: The appearance network's result, as it lies in the last key frame.
     """
 
-    def __init__(self, compute_appearance: AppearanceFunction | None, key_interval: int) -> None:
+    def __init__(
+        self, compute_appearance: AppearanceFunction | None, key_interval: int, executor: Executor | None = None
+    ) -> None:
         self._compute_appearance, self._key_interval = compute_appearance, key_interval
+        self._executor = executor
+        self._has_agreed = False  # whether the last opinion left the mask nearly as it was
+        self._last_map: Probability = np.zeros((1, 1), np.float32)  # of the main network, in the key frame before
         self._map: _Recalled[Probability] | None = None
         self._opinion: _Recalled[Appearance] | None = None
         self.appearance: Appearance | None = None
@@ -83,17 +96,26 @@ class Memory:
             backward: Correspondence to the key frame before; None to start anew, after a cut and at an anchor.
             frames: Distance to that key frame.
         """
+        self.appearance = self._recall_opinion(backward, frames) if backward and self._opinion else None
+        compute_appearance = self._start_appearance(inputs) if self.appearance is None else None
         probability = self._recall_map(backward, frames) if backward else None
         if probability is None:
             probability = predict()
             self._map = _Recalled(probability)
+        self._last_map = probability
+        if compute_appearance is None:
+            return probability if self.appearance is None else add_logits(probability, self.appearance.logits)
+        self.appearance = compute_appearance()
+        self._opinion, combined = _Recalled(self.appearance), add_logits(probability, self.appearance.logits)
+        self._has_agreed = iou(combined >= 0.5, probability >= 0.5) > RULES.min_agreement
+        return combined
+
+    def _start_appearance(self, inputs: NetworkInput) -> Callable[[], Appearance] | None:
+        """Return a function that waits for the appearance network; None if there is none."""
         if self._compute_appearance is None:
-            return probability
-        self.appearance = self._recall_opinion(backward, frames, probability) if backward else None
-        if self.appearance is None:
-            self.appearance = self._compute_appearance(inputs.images[0], inputs.flows[0])
-            self._opinion = _Recalled(self.appearance)
-        return add_logits(probability, self.appearance.logits)
+            return None
+        compute = partial(self._compute_appearance, inputs.images[0], inputs.flows[0])
+        return self._executor.submit(compute).result if self._executor else compute
 
     def _recall_map(self, backward: Correspondence, frames: int) -> Probability | None:
         """Return the main network's last map as it lies in this frame, or None if it is stale."""
@@ -103,11 +125,13 @@ class Memory:
         link, probability = self._map.advance(backward, frames), self._map.result
         return None if has_changed(probability, link) else resize_map(carry(probability, link), *probability.shape)
 
-    def _recall_opinion(self, backward: Correspondence, frames: int, probability: Probability) -> Appearance | None:
+    def _recall_opinion(self, backward: Correspondence, frames: int) -> Appearance | None:
         """Return the appearance network's last result as it lies in this frame, or None if it is stale."""
         assert self._opinion is not None
         link, appearance = self._opinion.advance(backward, frames), self._opinion.result
-        is_object = (carry(appearance.logits, link) > 0) | (resize_map(probability, *link.confidence.shape) >= 0.5)
+        if self._has_agreed and self._opinion.age < RULES.agreement_frames:
+            return appearance.follow(link)
+        is_object = (carry(appearance.logits, link) > 0) | (carry(self._last_map, backward) >= 0.5)
         is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > RULES.max_object_change
         return None if is_stale else appearance.follow(link)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from concurrent.futures import Executor
 from contextlib import closing
 from functools import partial
 from itertools import starmap
@@ -201,7 +202,8 @@ class Segmenter:
     def _segment(
         self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int
     ) -> Generator[SegmentedFrame, None, None]:
-        refined = ((self._refine_edges(maps.frame, maps.values), maps.flow) for maps in stream)
+        refine_edges = self._refine_edges.start_video()
+        refined = ((refine_edges(maps.frame, maps.values), maps.flow) for maps in stream)
         with closing(stream), closing(prefetch(refined, ahead)) as segmented:
             if object_threshold is None:
                 yield from map(itemgetter(0), segmented)
@@ -242,7 +244,7 @@ class Segmenter:
         pixels = math.prod(first.size)
         ahead = (self._ahead + 1) // 2 if pixels > HD_FRAME else self._ahead  # a key frame holds the frames before it
         with Stages(ahead) as stages:
-            frames = chain_frames([first], frames)
+            frames, executor = chain_frames([first], frames), stages.add_executor()
             fetch: Callable[[Frame], Frame] = Frame.replace
             del first
             if pixels > LARGE_FRAME and len(passes) == 1 and self._takes_small_frames:  # SAM 2 needs all pixels
@@ -255,13 +257,13 @@ class Segmenter:
                 key_frames = self._group(self._inputs.prepare(frames), needs_flow)
                 if pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
                     key_frames = stages.prefetch(key_frames)
-                key_maps = stages.prefetch(self._run(key_frames))
+                key_maps = stages.prefetch(self._run(key_frames, executor))
             else:
                 first_pass = stages.enter_context(FirstPass())
                 with Stages(stages.ahead) as first_stages:
                     recorded = first_pass.record(self._inputs.prepare(frames))
                     key_frames = first_stages.prefetch(self._group(recorded, needs_flow=False))
-                    first_pass.learn(first_stages.prefetch(self._run(key_frames, first_pass)))
+                    first_pass.learn(first_stages.prefetch(self._run(key_frames, executor, first_pass)))
                 is_redrawn = len(passes) == 3
                 stored = first_pass.redrawn_maps(passes[1], self.runtime) if is_redrawn else first_pass.cleaned_maps()
                 key_frames = stages.prefetch(self._group(first_pass.replay(stages.prefetch(passes[-1])), needs_flow))
@@ -278,10 +280,10 @@ class Segmenter:
         return timed_items("matching", group_by_key_frame(frames, matcher, backward_flow if needs_flow else None))
 
     def _run(
-        self, key_frames: Iterator[KeyFrame], first_pass: FirstPass | None = None
+        self, key_frames: Iterator[KeyFrame], executor: Executor | None, first_pass: FirstPass | None = None
     ) -> Iterator[tuple[KeyFrame, Probability]]:
         """Yield the key frames with their smoothed probability maps."""
-        memory = Memory(self._compute_appearance, self._preset.key_interval)
+        memory = Memory(self._compute_appearance, self._preset.key_interval, executor)
 
         def update(key_frame: KeyFrame, predict: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
             assert key_frame.network_input is not None
