@@ -20,6 +20,7 @@ _SUPPORT = np.float32(0.9)  # weight of the logits that the object had, beside t
 _UNSURE = 0.02  # probability of the tracker above which they count
 _SCRAP = 0.05  # fraction of an object's area below which a region beside it is no object of its own
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
+_CRACK = np.ones((5, 5), np.uint8)  # a narrower gap is a crack, as between two objects that a click has split
 
 
 class Layers:
@@ -64,12 +65,16 @@ class Layers:
         has_border = cv2.dilate(stays.view(np.uint8), _BORDER) > 0
         rest = self.probability * (stays | (has_border & ~goes))
         ids = np.where(mask, prompt.object_id, self.owners * stays).astype(np.uint8)
+        total = np.maximum(probability, rest)
+        if prompt.effect is Effect.EXTEND and prompt.add and not prompt.remove:  # adding makes no holes or cracks
+            is_inside = self.mask & _enclose(ids > 0)
+            total = np.where(is_inside, np.maximum(total, self.probability), total)
+            ids = np.where(is_inside, extend_labels(ids), ids)
         # Regions that were too small for an ID get none.
         is_named = cv2.dilate(self._labels, _BORDER) > 0
         labels = resize_labels(ids, self._labels.shape)
         labels = np.where(is_named | (labels == prompt.object_id), labels, 0).astype(np.uint8)
-        values = np.rint(255 * np.maximum(probability, rest)).astype(np.uint8)
-        self._results.write(self._position, values, labels, drawn=[prompt.object_id])
+        self._results.write(self._position, np.rint(255 * total).astype(np.uint8), labels, drawn=[prompt.object_id])
 
     def _select_own(self, effect: Effect, own: Mask, mask: Mask) -> Mask:
         """Return the object's pixels that stay beside its tracked mask."""
@@ -96,6 +101,13 @@ class Layers:
         is_owned[list(ids)] = True
         is_owned[0] = False
         return is_owned[self.owners]
+
+
+def _enclose(mask: Mask) -> Mask:
+    """Return a mask with its holes and cracks."""
+    closed = np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_CLOSE, _CRACK), np.uint8)
+    outlines = cv2.findContours(closed, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0]
+    return np.asarray(cv2.drawContours(closed, outlines, -1, 1, cv2.FILLED) > 0)
 
 
 def _find_scraps(rest: Mask, mask: Mask) -> Mask:
