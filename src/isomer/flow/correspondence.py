@@ -144,7 +144,8 @@ def _fill_steps(
         (start, *first), (stop, *last) = links[0], links[1]
         if weight := (number - start) / (stop - start):
             flows = (cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in zip(first, last, strict=True))
-            first = list(map(_add_confidence, flows, [grays[number]] * 2, (grays[0], grays[-1])))
+            ends = zip(flows, (grays[0], grays[-1]), strict=True)
+            first = [_add_confidence(np.asarray(flow, np.float32), grays[number], end) for flow, end in ends]
         yield IntermediateFrame(frames.popleft(), number / (len(grays) - 1), *first)
 
 

@@ -63,7 +63,7 @@ class _Tile(NamedTuple):
 
     def follow(self, inputs: Image) -> NDArray[np.float32]:
         """Return the outputs for these inputs: alpha changes with luma."""
-        outputs = self.outputs.copy()
+        outputs = np.array(self.outputs, np.float32)
         outputs[0] += outputs[1] * cv2.transform(
             cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F), _TO_ALPHA
         )
@@ -152,7 +152,9 @@ class EdgeRefiner:
         rough = downscale(covered, (columns, rows))
         colors = image.resize((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
         borders = _MARGIN, max(_MARGIN, TILE - rows), _MARGIN, max(_MARGIN, TILE - columns)
-        inputs = np.asarray(cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT))
+        inputs = np.asarray(
+            cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT), np.uint8
+        )
         padded = np.asarray(cv2.copyMakeBorder(rough, *borders, cv2.BORDER_REFLECT), np.uint8)
         cv2.insertChannel(padded, inputs, 3)
         inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
