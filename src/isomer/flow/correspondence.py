@@ -22,7 +22,7 @@ _MIN_SHORT_SIDE, _MAX_SHORT_SIDE = 192, 256
 _CALM_STEP = 3
 """Frames that one estimate of the flow spans between calm key frames, see `CALM_DISTANCE`."""
 _LOST_SIDE, _LOST_CONFIDENCE = 12, 0.3
-"""It has lost something if a square of this side, in pixels, has no more than this mean confidence."""
+"""Side in pixels and mean confidence of a square in which such an estimate has lost an object."""
 
 _DIFFERENCE = 20.0
 """Gray levels, averaged over 3 x 3 pixels, at which the confidence is exp(-1).
@@ -102,14 +102,14 @@ class KeyFrameMatcher:
             return None
         grays = [before, *map(self.gray, frames), after]
         stops, steps = zip(*self._link_steps(grays), strict=True)
-        at_rest = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
-        to_before = [at_rest, *accumulate(steps, _join)]
-        to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), at_rest]
+        to_itself = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
+        to_before = [to_itself, *accumulate(steps, _join)]
+        to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), to_itself]
         links = deque(zip((0, *stops), to_before, to_after, strict=True))
         return KeyFrameInterval(to_after[0], to_before[-1], _fill_steps(deque(frames), grays, links))
 
     def _link_steps(self, grays: list[NDArray[np.uint8]]) -> Iterator[tuple[int, Correspondence]]:
-        """Yield numbers of frames, each with the link to the one before in this row; long jumps lose fast objects."""
+        """Yield the last frame of each step, as a number, and its link to the first; long steps lose fast objects."""
         last = len(grays) - 1
         for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
             step = self.link(grays[stop], grays[start])
@@ -137,7 +137,7 @@ class KeyFrameMatcher:
 def _fill_steps(
     frames: deque[Frame], grays: list[NDArray[np.uint8]], links: deque[tuple[int, Correspondence, Correspondence]]
 ) -> Iterator[IntermediateFrame]:
-    """Yield the frames of an interval, given the links of some to both key frames; between them motion is even."""
+    """Yield the frames of an interval. `links` has those at the ends of steps; the flow of others is interpolated."""
     for number in range(1, len(grays) - 1):
         if number == links[1][0]:
             links.popleft()

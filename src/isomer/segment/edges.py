@@ -43,10 +43,8 @@ _CERTAIN = 5  # distance of a map from 0 or 255 up to which a cell stays on its 
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
-_CHANGE = np.array(
-    [1, 1, 1, 0.25], np.float32
-)  # weights of RGB and of the map, which has more contrast and less to tell
-_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)
+_CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
+_RGB_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
 
 
 class _Tile(NamedTuple):
@@ -59,14 +57,13 @@ class _Tile(NamedTuple):
     def is_at_rest(self, inputs: Image) -> bool:
         """Return whether the result holds for the inputs of another frame's grid."""
         change = cv2.resize(cv2.absdiff(inputs[self.window], self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
-        return bool((change * _CHANGE).max() <= memory.RULES.max_tile_change)
+        return bool((change * _CHANGE_WEIGHTS).max() <= memory.RULES.max_tile_change)
 
     def follow(self, inputs: Image) -> NDArray[np.float32]:
         """Return the outputs for these inputs: alpha changes with luma."""
         outputs = np.array(self.outputs, np.float32)
-        outputs[0] += outputs[1] * cv2.transform(
-            cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F), _TO_ALPHA
-        )
+        change = cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F)
+        outputs[0] += outputs[1] * cv2.transform(change, _RGB_TO_ALPHA)
         return outputs
 
 
@@ -100,11 +97,11 @@ class EdgeRefiner:
         return self._refine(frame, values, {})
 
     def start_video(self) -> Callable[[Frame, Image], SegmentedFrame]:
-        """Return the same function for the frames of one video, in order, which remembers the frames before."""
+        """Return a refiner for the frames of one video, in order; it reuses the tiles that are at rest."""
         positions, tiles = count(), _Tiles()
 
         def refine(frame: Frame, values: Image) -> SegmentedFrame:
-            if next(positions) % MAX_KEY_DISTANCE == 0:  # so also at each anchor
+            if next(positions) % MAX_KEY_DISTANCE == 0:  # anchors are among these, so shards give the same bytes
                 tiles.clear()
             return self._refine(frame, values, tiles)
 

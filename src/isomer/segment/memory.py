@@ -33,8 +33,9 @@ class MemoryRules:
     max_picture_change: float = 0.1
     # changed fraction of the object above which the appearance network runs again
     max_object_change: float = 0.35
-    # IoU of the masks with and without its result above which it rests, for this many frames, whatever changes
+    # IoU of the masks with and without the appearance network above which that network pauses
     min_agreement: float = 0.8
+    # length of that pause in frames
     agreement_frames: int = 24
     # factor by which the weight of an earlier map falls with each key frame, where nothing changes
     persistence: float = 0.6
