@@ -11,7 +11,6 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer.flow import ANCHOR_INTERVAL
-from isomer.flow.correspondence import Correspondence
 from isomer.masks import iou
 from isomer.segment import Segmenter
 from isomer.segment.appearance_features import Appearance
@@ -75,18 +74,6 @@ def test_somebody_who_walks_in_is_in_the_mask_before_the_next_anchor(runs: dict[
     main_runs, scores = segment([AT_REST, walker], 44)
     assert min(scores[26:]) > 0.9
     assert 1 < runs["appearance"] <= main_runs
-
-
-@pytest.mark.parametrize("agrees", [True, False])
-def test_the_appearance_network_rests_while_it_agrees_with_the_main_network(agrees: bool) -> None:
-    mask, ages = np.eye(8, dtype=np.float32), []
-    opinion = Appearance(10 * (mask if agrees else 1 - mask) - 5, np.zeros((1, 1, 1)))
-    memory, blank = Memory(lambda *_: ages.append(index) or opinion, 48), np.zeros((1, 8, 8, 3), np.uint8)
-    black, white = np.zeros((8, 8), np.uint8), np.full((8, 8), 255, np.uint8)
-    all_changed = Correspondence(np.zeros((8, 8, 2), np.float32), np.zeros_like(mask), (black, white))
-    for index in range(0, 48, 6):
-        memory.update(NetworkInput(blank, blank), lambda: mask, all_changed if index else None, 6)
-    assert ages == ([0, 24] if agrees else list(range(0, 48, 6)))
 
 
 def test_the_two_slow_networks_run_side_by_side() -> None:

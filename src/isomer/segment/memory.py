@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence, extend
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability, iou
+from isomer.masks import Probability
 from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
 from isomer.segment.network_input import NetworkInput
 from isomer.timing import timed
@@ -33,10 +33,6 @@ class MemoryRules:
     max_picture_change: float = 0.1
     # changed fraction of the object above which the appearance network runs again
     max_object_change: float = 0.35
-    # IoU of the masks with and without the appearance network above which that network pauses
-    min_agreement: float = 0.8
-    # length of that pause in frames
-    agreement_frames: int = 24
     # factor by which the weight of an earlier map falls with each key frame, where nothing changes
     persistence: float = 0.6
     # mean doubt of the flow on the outline, in [0, 1], above which an intermediate frame gets detail of its own
@@ -79,7 +75,6 @@ class Memory:
     ) -> None:
         self._compute_appearance, self._key_interval = compute_appearance, key_interval
         self._executor = executor
-        self._has_agreed = False  # whether the last opinion left the mask nearly as it was
         self._last_map: Probability = np.zeros((1, 1), np.float32)  # of the main network, in the key frame before
         self._map: _Recalled[Probability] | None = None
         self._opinion: _Recalled[Appearance] | None = None
@@ -104,12 +99,10 @@ class Memory:
             probability = predict()
             self._map = _Recalled(probability)
         self._last_map = probability
-        if compute_appearance is None:
-            return probability if self.appearance is None else add_logits(probability, self.appearance.logits)
-        self.appearance = compute_appearance()
-        self._opinion, combined = _Recalled(self.appearance), add_logits(probability, self.appearance.logits)
-        self._has_agreed = iou(combined >= 0.5, probability >= 0.5) > RULES.min_agreement
-        return combined
+        if compute_appearance is not None:
+            self.appearance = compute_appearance()
+            self._opinion = _Recalled(self.appearance)
+        return probability if self.appearance is None else add_logits(probability, self.appearance.logits)
 
     def _start_appearance(self, inputs: NetworkInput) -> Callable[[], Appearance] | None:
         """Return a function that waits for the appearance network; None if there is none."""
@@ -130,8 +123,6 @@ class Memory:
         """Return the appearance network's last result as it lies in this frame, or None if it is stale."""
         assert self._opinion is not None
         link, appearance = self._opinion.advance(backward, frames), self._opinion.result
-        if self._has_agreed and self._opinion.age < RULES.agreement_frames:
-            return appearance.follow(link)
         is_object = (carry(appearance.logits, link) > 0) | (carry(self._last_map, backward) >= 0.5)
         is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > RULES.max_object_change
         return None if is_stale else appearance.follow(link)
