@@ -137,6 +137,28 @@ def test_a_shard_has_the_maps_of_the_whole_video_for_any_motion_and_cuts(
     assert segment(frames[slice(*shard.needed)]) == segment(frames)
 
 
+def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypatch: pytest.MonkeyPatch) -> None:
+    def count_runs(inputs: dict[str, np.ndarray]) -> list[np.ndarray]:
+        return [2 * np.arctanh(0.99 * inputs["last"]) + 0.1]  # the logits of its last result, and a little more
+
+    monkeypatch.setattr("isomer.objects.detail.load_network", lambda *_, **__: count_runs)
+    texture = np.random.default_rng(0).integers(0, 32, (16, 16, 3), np.uint8)
+    frames = [
+        Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "") for i in range(200)
+    ]
+    backend = MixingBackend()
+    monkeypatch.setattr(backend, "start", lambda images, _: lambda: np.ones(images.shape[:3], np.float32))
+    segmenter, shard = Segmenter(backend=backend, size=64, detail=64, appearance=0, ahead=0), Shard(160, 190)
+
+    def segment(some_frames: list[Frame]) -> dict[int, int]:
+        return {maps.frame.index: maps.values.max() for maps in segmenter.predict_stored_maps(some_frames, flow=False)}
+
+    whole, part = segment(frames), segment(frames[slice(*shard.needed)])
+    assert shard.needed[0] > 0
+    assert whole[0] == whole[144] == whole[180] < whole[168]
+    assert all(part[index] == whole[index] for index in range(shard.start, shard.stop))
+
+
 @given(frames=st.integers(2, 10**6), max_frames=st.integers(MIN_SHARD, 10**5))
 def test_shards_cover_the_video_and_have_even_lengths(frames: int, max_frames: int) -> None:
     shards = split(frames, max_frames)

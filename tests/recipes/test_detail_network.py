@@ -9,7 +9,7 @@ torch = pytest.importorskip("torch")
 from isomer.model.encoders.inverted import EfficientNetLite0  # noqa: E402
 from isomer.recipes.detail.network import DetailNetwork  # noqa: E402
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor  # noqa: E402
-from isomer.recipes.detail.samples import CloseUpSampler  # noqa: E402
+from isomer.recipes.detail.samples import CloseUpSampler, simulate_last  # noqa: E402
 from isomer.recipes.detail.train import train  # noqa: E402
 from isomer.synthetic.car_scene import draw_scene  # noqa: E402
 
@@ -25,15 +25,25 @@ def iou(one, other):
 
 def test_samples_have_exact_masks_and_rough_maps():
     sampler, rng = create_sampler(), np.random.default_rng(0)
-    samples = [sampler(rng, 96) for _ in range(60)]
+    samples = [sampler(rng, 96).present for _ in range(60)]
     assert np.median([iou(image[..., 0], mask) for image, mask, *_ in samples]) > 0.9
-    assert 0.7 < np.median([iou(rough, mask) for _, mask, rough, _ in samples]) < 0.95
+    assert 0.7 < np.median([iou(rough, mask) for _, mask, rough, *_ in samples]) < 0.95
 
 
 def test_simulated_motion_shows_on_the_object():
     sampler, rng = create_sampler(), np.random.default_rng(0)
-    samples = [sampler(rng, 96) for _ in range(30)]
-    assert np.median([cues[mask > 127, 1].mean() - cues[mask < 128, 1].mean() for _, mask, _, cues in samples]) > 10
+    samples = [sampler(rng, 96).present for _ in range(30)]
+    assert np.median([cues[mask > 127, 1].mean() - cues[mask < 128, 1].mean() for _, mask, _, cues, _ in samples]) > 10
+
+
+def test_the_last_result_is_often_missing_or_wrong():
+    mask, rng = cv2.circle(np.zeros((96, 96), np.uint8), (48, 48), 25, 255, -1), np.random.default_rng(0)
+    inputs = [simulate_last(rng, mask / np.float32(255), mask) for _ in range(200)]
+    scores = np.array([iou(255 * (last > 0), mask) for last in inputs])
+    assert 0.15 < np.mean(scores == 0) < 0.35
+    assert np.mean((scores > 0) & (scores < 0.9)) > 0.1
+    assert np.mean(scores > 0.9) > 0.3
+    assert np.abs(inputs).max() <= 1 + 1e-6
 
 
 def test_the_rough_map_of_an_image_shows_its_object():

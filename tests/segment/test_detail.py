@@ -5,6 +5,7 @@ import numpy as np
 import pytest
 
 from isomer import Segmenter
+from isomer.flow.correspondence import Correspondence
 from isomer.formats import BATCH_MANIFEST
 from isomer.objects.detail import DetailRefiner, find_close_ups
 from isomer.options import QUALITY_PRESETS, SegmenterOptions, VideoOptions
@@ -55,6 +56,27 @@ def test_outlines_stay_in_place_in_a_large_frame(refiner):
     refined = refiner(cv2.resize(image, (3201, 1199)), cv2.resize(rough, (341, 128)))
     assert refined.size == pytest.approx(448**2, rel=0.01)
     assert iou(cv2.resize(refined, (640, 240)) > 0.5, mask) > 0.92
+
+
+def test_the_last_result_is_read_along_the_flow_where_that_is_reliable(refiner):
+    image, mask, rough = draw_figures(300)
+    image = cv2.addWeighted(image, 0.15, draw_figures()[0], 0.85, 0)  # the limbs hardly show
+    last, flow = draw_figures(340)[1].astype(np.float32), np.full((120, 320, 2), (20, 0), np.float32)
+
+    def refine(flow, confidence):
+        return refiner(image, rough, known=[(last, Correspondence(flow, np.full((120, 320), confidence, np.float32)))])
+
+    alone = refiner(image, rough)
+    assert np.array_equal(refine(flow, 0), alone)
+    assert iou(refine(flow, 1) > 0.5, mask) > iou(alone > 0.5, mask) + 0.01 > iou(refine(0 * flow, 1) > 0.5, mask)
+
+
+def test_a_badge_in_the_color_of_the_background_is_no_hole(refiner):
+    image, mask = draw_figures()[0], np.zeros((240, 640), np.uint8)
+    cv2.ellipse(cv2.circle(mask, (320, 60), 45, 1, -1), (320, 240), (130, 145), 0, 0, 360, 1, -1)
+    badge = cv2.rectangle(cv2.line(np.zeros_like(mask), (300, 115), (320, 170), 1, 5), (300, 170), (340, 205), 1, -1)
+    image[mask > badge] = 190, 60, 50
+    assert refiner(image, cv2.GaussianBlur(mask.astype(np.float32), (0, 0), 3))[badge > 0].min() > 0.9
 
 
 @pytest.mark.parametrize("shape", [(1, 1), (2, 900), (900, 3), (17, 19)])

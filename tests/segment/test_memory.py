@@ -35,7 +35,7 @@ def runs(monkeypatch: pytest.MonkeyPatch) -> dict[str, int]:
         counts["appearance"] += 1
         return Appearance(np.where(np.ptp(image[::4, ::4], axis=2) > 80, 2, -2).astype(np.float32), np.zeros((2, 2, 1)))
 
-    def refine(_: object, image: object, rough: np.ndarray, neighbors: object) -> np.ndarray:
+    def refine(_: object, image: object, rough: np.ndarray, *_others: object) -> np.ndarray:
         counts["detail"] += 1
         return rough
 

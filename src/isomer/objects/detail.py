@@ -11,8 +11,8 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.motion_cues import CUES, compute_motion_cues
-from isomer.flow.warp import resize_map
-from isomer.masks import Probability, Window, to_logits, to_probability, touched_regions
+from isomer.flow.warp import pixel_grid, resize_map
+from isomer.masks import Probability, Window, to_probability
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
 from isomer.runtime import Runtime
@@ -24,12 +24,9 @@ _MARGIN = 0.1  # space around an object, as a fraction of its longer side
 _MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 _SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
-_ROUGH_WEIGHT = 0.15  # of the logits of the rough map, which is based on motion and on the neighboring frames
-_LARGE_WEIGHT = 2.0  # is added to it in a close-up of the whole frame, which shows no more than the other networks saw
-_INSIDE, _INSIDE_WEIGHT = 2, 1.5  # logits above the first count more, or straps and badges would become holes
-_NEAR = 0.35  # share of the frame from which on they do so fully; in small objects the rough map lacks true gaps
-_BIAS = -0.5  # added to all logits: videos have more clutter around their objects than the photographs of the training
-_FAINT = -1.0  # logit above which refining the edges may turn a pixel into the object
+
+KnownMap = tuple[Probability, Correspondence]
+"""The refined map of another frame, and the correspondence to that frame."""
 
 
 class DetailRefiner:
@@ -51,11 +48,16 @@ class DetailRefiner:
         return self._network is not None
 
     def __call__(
-        self, image: DecodedImage | NDArray[np.uint8], rough: Probability, neighbors: Sequence[Correspondence] = ()
+        self,
+        image: DecodedImage | NDArray[np.uint8],
+        rough: Probability,
+        neighbors: Sequence[Correspondence] = (),
+        known: Sequence[KnownMap] = (),
     ) -> Probability:
         """Return the refined map of an RGB image; all but the surroundings of its objects stays as it is.
 
-        The correspondences to neighboring frames show the network what moves.
+        The correspondences to neighboring frames show the network what moves. With its own results for such frames,
+        `known`, it keeps parts and outlines steady.
         """
         if self._network is None:
             return rough
@@ -72,9 +74,10 @@ class DetailRefiner:
                 "image": close_up[None],
                 "rough": resize_map(part, *size)[None],
                 "cues": cues[None],
+                "last": _carry_known(known, rounded, self._side // 2)[None],
+                "share": np.array([part.size / refined.size], np.float32),
             }
             logits = self._network(inputs)[0][0]
-            logits = _combine(logits, resize_map(part, *logits.shape), part.size / refined.size)
             part[:] = to_probability(resize_map(logits, *part.shape))
         return refined
 
@@ -92,13 +95,26 @@ def _crop_cues(
     return downscale(compute_motion_cues(neighbors, resize_map(rough, *shape), _to_window(box, shape)), (side, side))
 
 
-def _combine(logits: NDArray[np.float32], rough: Probability, share: float) -> NDArray[np.float32]:
-    """Return the logits of a share of the frame with the evidence of the rough map, in the regions that it touches."""
-    evidence = to_logits(rough)
-    combined = logits + (_ROUGH_WEIGHT + _LARGE_WEIGHT * share**2) * evidence + _BIAS
-    combined += _INSIDE_WEIGHT * min(share / _NEAR, 1) ** 2 * np.maximum(evidence - _INSIDE, 0)
-    is_speck = (combined > _FAINT) & ~touched_regions(combined > _FAINT, rough >= 0.5)
-    return np.where(is_speck, _FAINT - 1, combined).astype(np.float32)
+def _carry_known(known: Sequence[KnownMap], box: NDArray[np.float64], side: int) -> NDArray[np.float32]:
+    """Return other frames' maps as they lie in a box: 1 is the object, -1 the background, 0 where the flow fails."""
+    total, weights = np.zeros((2, side, side), np.float32)
+    (top, left), (height, width) = box[0], (box[1] - box[0]) / side
+    cells = (pixel_grid(side, side) + 0.5).transpose(2, 0, 1)
+    x, y = float(left) + float(width) * cells[0], float(top) + float(height) * cells[1]
+    for probability, (flow, confidence, _) in known:
+        rows, columns = confidence.shape
+        right, down = cv2.split(_look_up(flow, x, y))
+        weight = _look_up(confidence, x, y)
+        total += weight * (2 * _look_up(probability, x + right / columns, y + down / rows) - 1)
+        weights += weight
+    return np.asarray(total / np.maximum(weights, 1), np.float32)
+
+
+def _look_up(values: NDArray[np.float32], x: NDArray[Any], y: NDArray[Any]) -> NDArray[np.float32]:
+    """Return the values at positions that are fractions of the width and the height."""
+    rows, columns = values.shape[:2]
+    found = cv2.remap(values, x * columns - 0.5, y * rows - 0.5, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
+    return np.asarray(found, np.float32)
 
 
 def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:

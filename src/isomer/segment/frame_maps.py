@@ -14,7 +14,7 @@ from isomer.flow.interpolation import interpolate_frame
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.media import Frame
-from isomer.objects.detail import DetailRefiner
+from isomer.objects.detail import DetailRefiner, KnownMap
 from isomer.segment import memory
 from isomer.segment.key_frames import FrameMaps, KeyFrame
 from isomer.segment.main_object import keep_main_object
@@ -47,15 +47,16 @@ def fill_frames(
     """
 
     @timed("detail")
-    def refine(frame: Frame, rough: Probability, neighbors: Sequence[Correspondence]) -> Probability:
-        return refiner(frame.decoded, rough, neighbors)
+    def refine(frame: Frame, rough: Probability, neighbors: Sequence[Correspondence], *known: KnownMap) -> Probability:
+        return refiner(frame.decoded, rough, neighbors, known)
 
     @timed("interpolation")
     def fill(between: IntermediateFrame, first: _KeyMap, last: _KeyMap) -> Probability:
         if not refiner.is_on or _doubt_on_outline(first, last, between) <= memory.RULES.max_outline_doubt:
             return interpolate_frame(first.detailed, last.detailed, between)
         rough = interpolate_frame(first.rough, last.rough, between)
-        return refine(between.frame, rough, [between.to_before, between.to_after])
+        links = between.to_before, between.to_after
+        return refine(between.frame, rough, links, (first.detailed, links[0]), (last.detailed, links[1]))
 
     before: list[_KeyMap] = []  # of the main object, and of all objects if that differs
     for key_frame, everything in key_frames:
@@ -63,7 +64,10 @@ def fill_frames(
         neighbors = [link for link in (key_frame.to_next, interval and interval.backward) if link]
         main = keep_main_object(everything)
         roughs = [main, everything] if bystanders and main is not everything else [main]
-        after = [_KeyMap(rough, refine(frame, rough, neighbors)) for rough in roughs]
+        after = []
+        for index, rough in zip((0, -1), roughs, strict=False):
+            known = [(before[index].detailed, interval.backward)] if interval and not key_frame.is_anchor else []
+            after.append(_KeyMap(rough, refine(frame, rough, neighbors, *known)))
         pairs = _pair_maps(before, after, interval.backward) if interval and flows else []
         for flow in flows:
             assert interval is not None

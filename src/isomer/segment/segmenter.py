@@ -213,9 +213,10 @@ class Segmenter:
     def _predict_live(self, frames: Iterator[Frame], objects: bool) -> Generator[FrameMaps, None, None]:
         memory, age = Memory(self._compute_appearance, self._preset.key_interval), 0
         backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
+        last: Probability | None = None
 
         def predict(request: Request) -> Probability:
-            nonlocal age
+            nonlocal age, last
             frame, earlier, backward, distance = request
             age = age + distance if backward and age + distance < ANCHOR_INTERVAL else 0
             inputs = self._inputs.create_input(frame, earlier)
@@ -223,7 +224,9 @@ class Segmenter:
                 inputs, lambda: self._runner.predict([inputs])[0], backward if age else None, distance
             )
             neighbors = [backward] if backward else []
-            return self._refiner(frame.decoded, rough if objects else keep_main_object(rough), neighbors)
+            known = [(last, backward)] if backward and age and last is not None else []
+            last = self._refiner(frame.decoded, rough if objects else keep_main_object(rough), neighbors, known)
+            return last
 
         def to_maps(frame: Frame, probability: Probability, starts_shot: bool) -> FrameMaps:
             values = probability_to_uint8(probability)

@@ -33,19 +33,37 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="3" name="val_9" type="Const" version="opset1">
+		<layer id="3" name="last" type="Parameter" version="opset1">
+			<data shape="1,?,?" element_type="f32" />
+			<output>
+				<port id="0" precision="FP32" names="last">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="4" name="share" type="Parameter" version="opset1">
+			<data shape="1" element_type="f32" />
+			<output>
+				<port id="0" precision="FP32" names="share">
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="5" name="val_27" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="val_9" />
+				<port id="0" precision="FP32" names="val_27" />
 			</output>
 		</layer>
-		<layer id="4" name="val_7" type="Const" version="opset1">
+		<layer id="6" name="val_25" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="val_7" />
+				<port id="0" precision="FP32" names="val_25" />
 			</output>
 		</layer>
-		<layer id="5" name="Constant_173" type="Const" version="opset1">
+		<layer id="7" name="Constant_207" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -53,7 +71,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="6" name="/node_permute" type="Transpose" version="opset1">
+		<layer id="8" name="/node_permute" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="U8">
 					<dim>1</dim>
@@ -74,7 +92,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="7" name="/node__to_copy" type="Convert" version="opset1">
+		<layer id="9" name="/node__to_copy" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="U8">
@@ -93,13 +111,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="8" name="scalar_tensor_default_2" type="Const" version="opset1">
+		<layer id="10" name="scalar_tensor_default_5" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="40" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="scalar_tensor_default_2" />
+				<port id="0" precision="FP32" names="scalar_tensor_default_5" />
 			</output>
 		</layer>
-		<layer id="9" name="/node_sub_15" type="Subtract" version="opset1">
+		<layer id="11" name="/node_sub_45" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -111,7 +129,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="sub_15">
+				<port id="2" precision="FP32" names="sub_45">
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>-1</dim>
@@ -119,13 +137,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="10" name="scalar_tensor_default_3" type="Const" version="opset1">
+		<layer id="12" name="scalar_tensor_default_6" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="44" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="scalar_tensor_default_3" />
+				<port id="0" precision="FP32" names="scalar_tensor_default_6" />
 			</output>
 		</layer>
-		<layer id="11" name="/node_div" type="Divide" version="opset1">
+		<layer id="13" name="/node_div_1" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -137,7 +155,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="div">
+				<port id="2" precision="FP32" names="div_1">
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>-1</dim>
@@ -145,31 +163,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="12" name="/node_div/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="14" name="/node_div_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="48" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="13" name="/node_div/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="15" name="/node_div_1/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="52" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="14" name="/node_div/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="16" name="/node_div_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="48" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="15" name="/node_div/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="17" name="/node_div_1/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="52" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="16" name="/node_div/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="18" name="/node_div_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -192,7 +210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="17" name="Constant_313787" type="Const" version="opset1">
+		<layer id="19" name="Constant_314432" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -203,7 +221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="18" name="Convert_313788" type="Convert" version="opset1">
+		<layer id="20" name="Convert_314433" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -222,7 +240,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="19" name="Constant_313789" type="Const" version="opset1">
+		<layer id="21" name="Constant_314434" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -233,7 +251,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="20" name="stem/node_conv2d_1/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="22" name="stem/node_conv2d_3/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -258,7 +276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="21" name="stem/node_conv2d_1/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="23" name="stem/node_conv2d_3/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="0, 0" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -283,7 +301,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="22" name="Reshape_192" type="Const" version="opset1">
+		<layer id="24" name="Reshape_226" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1048" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -294,7 +312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="23" name="stem/node_conv2d_1" type="Add" version="opset1">
+		<layer id="25" name="stem/node_conv2d_3" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -311,7 +329,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_1">
+				<port id="2" precision="FP32" names="conv2d_3">
 					<dim>1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -319,7 +337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="24" name="Maximum_196" type="Maximum" version="opset1">
+		<layer id="26" name="Maximum_230" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -339,7 +357,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="25" name="/node_relu6" type="Minimum" version="opset1">
+		<layer id="27" name="/node_relu6" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -359,7 +377,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="26" name="/node_relu6/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="28" name="/node_relu6/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1176" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -370,7 +388,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="27" name="/node_relu6/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="29" name="/node_relu6/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1304" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -381,7 +399,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="28" name="/node_relu6/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="30" name="/node_relu6/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1176" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -392,7 +410,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="29" name="/node_relu6/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="31" name="/node_relu6/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1304" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -403,7 +421,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="30" name="/node_relu6/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="32" name="/node_relu6/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -446,7 +464,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="31" name="Constant_313791" type="Const" version="opset1">
+		<layer id="33" name="Constant_314436" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -458,7 +476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="32" name="Convert_313792" type="Convert" version="opset1">
+		<layer id="34" name="Convert_314437" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -479,7 +497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="33" name="Constant_313793" type="Const" version="opset1">
+		<layer id="35" name="Constant_314438" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -491,7 +509,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="34" name="blocks.0.depthwise/node_conv2d_2/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="36" name="blocks.0.depthwise/node_conv2d_4/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -519,7 +537,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="35" name="blocks.0.depthwise/node_conv2d_2/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="37" name="blocks.0.depthwise/node_conv2d_4/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -545,7 +563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="36" name="Reshape_256" type="Const" version="opset1">
+		<layer id="38" name="Reshape_290" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1848" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -556,7 +574,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="37" name="blocks.0.depthwise/node_conv2d_2" type="Add" version="opset1">
+		<layer id="39" name="blocks.0.depthwise/node_conv2d_4" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -573,7 +591,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_2">
+				<port id="2" precision="FP32" names="conv2d_4">
 					<dim>1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -581,7 +599,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="38" name="Maximum_258" type="Maximum" version="opset1">
+		<layer id="40" name="Maximum_292" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -601,7 +619,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="39" name="blocks.0/node_relu6_1" type="Minimum" version="opset1">
+		<layer id="41" name="blocks.0/node_relu6_1" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -621,31 +639,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="40" name="blocks.0/node_relu6_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="42" name="blocks.0/node_relu6_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="41" name="blocks.0/node_relu6_1/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="43" name="blocks.0/node_relu6_1/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="42" name="blocks.0/node_relu6_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="44" name="blocks.0/node_relu6_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="43" name="blocks.0/node_relu6_1/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="45" name="blocks.0/node_relu6_1/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="44" name="blocks.0/node_relu6_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="46" name="blocks.0/node_relu6_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -668,7 +686,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="45" name="Constant_313795" type="Const" version="opset1">
+		<layer id="47" name="Constant_314440" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -679,7 +697,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="46" name="Convert_313796" type="Convert" version="opset1">
+		<layer id="48" name="Convert_314441" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -698,7 +716,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="47" name="Constant_313797" type="Const" version="opset1">
+		<layer id="49" name="Constant_314442" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -709,7 +727,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="48" name="blocks.0.project/node_conv2d_3/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="50" name="blocks.0.project/node_conv2d_5/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -734,7 +752,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="49" name="blocks.0.project/node_conv2d_3/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="51" name="blocks.0.project/node_conv2d_5/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -759,7 +777,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="50" name="Reshape_272" type="Const" version="opset1">
+		<layer id="52" name="Reshape_306" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="2552" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -770,7 +788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="51" name="blocks.0.project/node_conv2d_3" type="Add" version="opset1">
+		<layer id="53" name="blocks.0.project/node_conv2d_5" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -787,7 +805,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_3">
+				<port id="2" precision="FP32" names="conv2d_5">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -795,31 +813,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="52" name="blocks.0.project/node_conv2d_3/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="54" name="blocks.0.project/node_conv2d_5/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="53" name="blocks.0.project/node_conv2d_3/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="55" name="blocks.0.project/node_conv2d_5/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="54" name="blocks.0.project/node_conv2d_3/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="56" name="blocks.0.project/node_conv2d_5/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="55" name="blocks.0.project/node_conv2d_3/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="57" name="blocks.0.project/node_conv2d_5/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="56" name="blocks.0.project/node_conv2d_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="58" name="blocks.0.project/node_conv2d_5/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -842,7 +860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="57" name="Constant_313799" type="Const" version="opset1">
+		<layer id="59" name="Constant_314444" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -853,7 +871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="58" name="Convert_313800" type="Convert" version="opset1">
+		<layer id="60" name="Convert_314445" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -872,7 +890,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="59" name="Constant_313801" type="Const" version="opset1">
+		<layer id="61" name="Constant_314446" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -883,7 +901,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="60" name="lateral.0.1/node_Conv_514/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="62" name="lateral.0.1/node_Conv_553/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -908,7 +926,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="61" name="lateral.0.1/node_Conv_514/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="63" name="lateral.0.1/node_Conv_553/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -933,7 +951,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="62" name="Reshape_1593" type="Const" version="opset1">
+		<layer id="64" name="Reshape_1627" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="2784" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -944,7 +962,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="63" name="lateral.0.1/node_Conv_514" type="Add" version="opset1">
+		<layer id="65" name="lateral.0.1/node_Conv_553" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -969,31 +987,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="64" name="lateral.0.1/node_Conv_514/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="66" name="lateral.0.1/node_Conv_553/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="65" name="lateral.0.1/node_Conv_514/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="67" name="lateral.0.1/node_Conv_553/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="66" name="lateral.0.1/node_Conv_514/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="68" name="lateral.0.1/node_Conv_553/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="67" name="lateral.0.1/node_Conv_514/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="69" name="lateral.0.1/node_Conv_553/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="68" name="lateral.0.1/node_Conv_514/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="70" name="lateral.0.1/node_Conv_553/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1016,7 +1034,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="69" name="Constant_313803" type="Const" version="opset1">
+		<layer id="71" name="Constant_314448" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
@@ -1027,7 +1045,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="70" name="Convert_313804" type="Convert" version="opset1">
+		<layer id="72" name="Convert_314449" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1046,7 +1064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="71" name="Constant_313805" type="Const" version="opset1">
+		<layer id="73" name="Constant_314450" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1057,7 +1075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="72" name="blocks.1.expand/node_conv2d_4/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="74" name="blocks.1.expand/node_conv2d_6/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1082,7 +1100,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="73" name="blocks.1.expand/node_conv2d_4/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="75" name="blocks.1.expand/node_conv2d_6/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1107,7 +1125,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="74" name="Reshape_286" type="Const" version="opset1">
+		<layer id="76" name="Reshape_320" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1118,7 +1136,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="75" name="blocks.1.expand/node_conv2d_4" type="Add" version="opset1">
+		<layer id="77" name="blocks.1.expand/node_conv2d_6" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1135,7 +1153,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_4">
+				<port id="2" precision="FP32" names="conv2d_6">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -1143,7 +1161,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="76" name="Maximum_288" type="Maximum" version="opset1">
+		<layer id="78" name="Maximum_322" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1163,7 +1181,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="77" name="blocks.1/node_relu6_2" type="Minimum" version="opset1">
+		<layer id="79" name="blocks.1/node_relu6_2" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1183,7 +1201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="78" name="blocks.1/node_relu6_2/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="80" name="blocks.1/node_relu6_2/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3784" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1194,7 +1212,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="79" name="blocks.1/node_relu6_2/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="81" name="blocks.1/node_relu6_2/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3944" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1205,7 +1223,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="80" name="blocks.1/node_relu6_2/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="82" name="blocks.1/node_relu6_2/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3784" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1216,7 +1234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="81" name="blocks.1/node_relu6_2/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="83" name="blocks.1/node_relu6_2/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3944" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1227,7 +1245,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="82" name="blocks.1/node_relu6_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="84" name="blocks.1/node_relu6_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1270,7 +1288,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="83" name="Constant_313807" type="Const" version="opset1">
+		<layer id="85" name="Constant_314452" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
@@ -1282,7 +1300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="84" name="Convert_313808" type="Convert" version="opset1">
+		<layer id="86" name="Convert_314453" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1303,7 +1321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="85" name="Constant_313809" type="Const" version="opset1">
+		<layer id="87" name="Constant_314454" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1315,7 +1333,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="86" name="blocks.1.depthwise/node_conv2d_5/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="88" name="blocks.1.depthwise/node_conv2d_7/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1343,7 +1361,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="87" name="blocks.1.depthwise/node_conv2d_5/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="89" name="blocks.1.depthwise/node_conv2d_7/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="2, 2" pads_begin="0, 0" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1369,7 +1387,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="88" name="Reshape_348" type="Const" version="opset1">
+		<layer id="90" name="Reshape_382" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="4624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1380,7 +1398,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="89" name="blocks.1.depthwise/node_conv2d_5" type="Add" version="opset1">
+		<layer id="91" name="blocks.1.depthwise/node_conv2d_7" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1397,7 +1415,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_5">
+				<port id="2" precision="FP32" names="conv2d_7">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -1405,7 +1423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="90" name="Maximum_350" type="Maximum" version="opset1">
+		<layer id="92" name="Maximum_384" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1425,7 +1443,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="91" name="blocks.1/node_relu6_3" type="Minimum" version="opset1">
+		<layer id="93" name="blocks.1/node_relu6_3" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1445,31 +1463,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="92" name="blocks.1/node_relu6_3/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="94" name="blocks.1/node_relu6_3/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="93" name="blocks.1/node_relu6_3/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="95" name="blocks.1/node_relu6_3/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="94" name="blocks.1/node_relu6_3/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="96" name="blocks.1/node_relu6_3/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="95" name="blocks.1/node_relu6_3/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="97" name="blocks.1/node_relu6_3/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="96" name="blocks.1/node_relu6_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="98" name="blocks.1/node_relu6_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1492,7 +1510,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="97" name="Constant_313811" type="Const" version="opset1">
+		<layer id="99" name="Constant_314456" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
@@ -1503,7 +1521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="98" name="Convert_313812" type="Convert" version="opset1">
+		<layer id="100" name="Convert_314457" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1522,7 +1540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="99" name="Constant_313813" type="Const" version="opset1">
+		<layer id="101" name="Constant_314458" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1533,7 +1551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="100" name="blocks.1.project/node_conv2d_6/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="102" name="blocks.1.project/node_conv2d_8/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1558,7 +1576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="101" name="blocks.1.project/node_conv2d_6/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="103" name="blocks.1.project/node_conv2d_8/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1583,7 +1601,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="102" name="Reshape_364" type="Const" version="opset1">
+		<layer id="104" name="Reshape_398" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="5840" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1594,7 +1612,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="103" name="blocks.1.project/node_conv2d_6" type="Add" version="opset1">
+		<layer id="105" name="blocks.1.project/node_conv2d_8" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1611,7 +1629,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_6">
+				<port id="2" precision="FP32" names="conv2d_8">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -1619,31 +1637,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="104" name="blocks.1.project/node_conv2d_6/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="106" name="blocks.1.project/node_conv2d_8/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="5936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="105" name="blocks.1.project/node_conv2d_6/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="107" name="blocks.1.project/node_conv2d_8/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="5940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="106" name="blocks.1.project/node_conv2d_6/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="108" name="blocks.1.project/node_conv2d_8/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="5936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="107" name="blocks.1.project/node_conv2d_6/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="109" name="blocks.1.project/node_conv2d_8/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="5940" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="108" name="blocks.1.project/node_conv2d_6/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="110" name="blocks.1.project/node_conv2d_8/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1666,7 +1684,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="109" name="Constant_313815" type="Const" version="opset1">
+		<layer id="111" name="Constant_314460" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -1677,7 +1695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="110" name="Convert_313816" type="Convert" version="opset1">
+		<layer id="112" name="Convert_314461" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1696,7 +1714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Constant_313817" type="Const" version="opset1">
+		<layer id="113" name="Constant_314462" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1707,7 +1725,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="blocks.2.expand/node_conv2d_7/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="114" name="blocks.2.expand/node_conv2d_9/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1732,7 +1750,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="113" name="blocks.2.expand/node_conv2d_7/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="115" name="blocks.2.expand/node_conv2d_9/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1757,7 +1775,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="114" name="Reshape_378" type="Const" version="opset1">
+		<layer id="116" name="Reshape_412" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1768,7 +1786,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="115" name="blocks.2.expand/node_conv2d_7" type="Add" version="opset1">
+		<layer id="117" name="blocks.2.expand/node_conv2d_9" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1785,7 +1803,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_7">
+				<port id="2" precision="FP32" names="conv2d_9">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -1793,7 +1811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="116" name="Maximum_380" type="Maximum" version="opset1">
+		<layer id="118" name="Maximum_414" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1813,7 +1831,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="117" name="blocks.2/node_relu6_4" type="Minimum" version="opset1">
+		<layer id="119" name="blocks.2/node_relu6_4" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1833,7 +1851,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="118" name="blocks.2/node_relu6_4/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="120" name="blocks.2/node_relu6_4/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8504" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1844,7 +1862,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="119" name="blocks.2/node_relu6_4/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="121" name="blocks.2/node_relu6_4/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8824" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1855,7 +1873,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="120" name="blocks.2/node_relu6_4/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="122" name="blocks.2/node_relu6_4/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8504" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1866,7 +1884,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="121" name="blocks.2/node_relu6_4/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="123" name="blocks.2/node_relu6_4/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8824" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1877,7 +1895,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="122" name="blocks.2/node_relu6_4/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="124" name="blocks.2/node_relu6_4/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1920,7 +1938,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="123" name="Constant_313819" type="Const" version="opset1">
+		<layer id="125" name="Constant_314464" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
@@ -1932,7 +1950,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="124" name="Convert_313820" type="Convert" version="opset1">
+		<layer id="126" name="Convert_314465" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1953,7 +1971,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_313821" type="Const" version="opset1">
+		<layer id="127" name="Constant_314466" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1965,7 +1983,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="126" name="blocks.2.depthwise/node_conv2d_8/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="128" name="blocks.2.depthwise/node_conv2d_10/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1993,7 +2011,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="127" name="blocks.2.depthwise/node_conv2d_8/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="129" name="blocks.2.depthwise/node_conv2d_10/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2019,7 +2037,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="128" name="Reshape_440" type="Const" version="opset1">
+		<layer id="130" name="Reshape_474" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="10184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2030,7 +2048,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="129" name="blocks.2.depthwise/node_conv2d_8" type="Add" version="opset1">
+		<layer id="131" name="blocks.2.depthwise/node_conv2d_10" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2047,7 +2065,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_8">
+				<port id="2" precision="FP32" names="conv2d_10">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -2055,7 +2073,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="130" name="Maximum_442" type="Maximum" version="opset1">
+		<layer id="132" name="Maximum_476" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -2075,7 +2093,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="131" name="blocks.2/node_relu6_5" type="Minimum" version="opset1">
+		<layer id="133" name="blocks.2/node_relu6_5" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -2095,31 +2113,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="132" name="blocks.2/node_relu6_5/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="134" name="blocks.2/node_relu6_5/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="133" name="blocks.2/node_relu6_5/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="135" name="blocks.2/node_relu6_5/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="134" name="blocks.2/node_relu6_5/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="136" name="blocks.2/node_relu6_5/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="135" name="blocks.2/node_relu6_5/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="137" name="blocks.2/node_relu6_5/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="136" name="blocks.2/node_relu6_5/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="138" name="blocks.2/node_relu6_5/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2142,7 +2160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="137" name="Constant_313823" type="Const" version="opset1">
+		<layer id="139" name="Constant_314468" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -2153,7 +2171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="138" name="Convert_313824" type="Convert" version="opset1">
+		<layer id="140" name="Convert_314469" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2172,7 +2190,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="139" name="Constant_313825" type="Const" version="opset1">
+		<layer id="141" name="Constant_314470" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2183,7 +2201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="140" name="blocks.2.project/node_conv2d_9/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="142" name="blocks.2.project/node_conv2d_11/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2208,7 +2226,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="141" name="blocks.2.project/node_conv2d_9/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="143" name="blocks.2.project/node_conv2d_11/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2233,7 +2251,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="142" name="Reshape_456" type="Const" version="opset1">
+		<layer id="144" name="Reshape_490" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="12520" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2244,7 +2262,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="143" name="blocks.2.project/node_conv2d_9" type="Add" version="opset1">
+		<layer id="145" name="blocks.2.project/node_conv2d_11" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2261,7 +2279,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_9">
+				<port id="2" precision="FP32" names="conv2d_11">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -2269,31 +2287,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="144" name="blocks.2.project/node_conv2d_9/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="146" name="blocks.2.project/node_conv2d_11/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="145" name="blocks.2.project/node_conv2d_9/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="147" name="blocks.2.project/node_conv2d_11/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="146" name="blocks.2.project/node_conv2d_9/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="148" name="blocks.2.project/node_conv2d_11/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="147" name="blocks.2.project/node_conv2d_9/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="149" name="blocks.2.project/node_conv2d_11/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="148" name="blocks.2.project/node_conv2d_9/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="150" name="blocks.2.project/node_conv2d_11/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2316,7 +2334,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="149" name="blocks.2/node_add_100" type="Add" version="opset1">
+		<layer id="151" name="blocks.2/node_add_144" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2333,7 +2351,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_100">
+				<port id="2" precision="FP32" names="add_144">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -2341,31 +2359,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="150" name="blocks.2/node_add_100/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="152" name="blocks.2/node_add_144/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12624" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="151" name="blocks.2/node_add_100/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="153" name="blocks.2/node_add_144/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="152" name="blocks.2/node_add_100/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="154" name="blocks.2/node_add_144/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12624" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="153" name="blocks.2/node_add_100/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="155" name="blocks.2/node_add_144/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="12628" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="154" name="blocks.2/node_add_100/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="156" name="blocks.2/node_add_144/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2388,7 +2406,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="155" name="Constant_313827" type="Const" version="opset1">
+		<layer id="157" name="Constant_314472" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -2399,7 +2417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="156" name="Convert_313828" type="Convert" version="opset1">
+		<layer id="158" name="Convert_314473" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2418,7 +2436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="157" name="Constant_313829" type="Const" version="opset1">
+		<layer id="159" name="Constant_314474" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2429,7 +2447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="158" name="lateral.1.1/node_Conv_516/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="160" name="lateral.1.1/node_Conv_555/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2454,7 +2472,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="159" name="lateral.1.1/node_Conv_516/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="161" name="lateral.1.1/node_Conv_555/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2479,7 +2497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="160" name="Reshape_1607" type="Const" version="opset1">
+		<layer id="162" name="Reshape_1641" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="13304" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2490,7 +2508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="161" name="lateral.1.1/node_Conv_516" type="Add" version="opset1">
+		<layer id="163" name="lateral.1.1/node_Conv_555" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2515,31 +2533,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="lateral.1.1/node_Conv_516/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="164" name="lateral.1.1/node_Conv_555/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="163" name="lateral.1.1/node_Conv_516/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="165" name="lateral.1.1/node_Conv_555/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="164" name="lateral.1.1/node_Conv_516/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="166" name="lateral.1.1/node_Conv_555/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="165" name="lateral.1.1/node_Conv_516/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="167" name="lateral.1.1/node_Conv_555/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="166" name="lateral.1.1/node_Conv_516/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="168" name="lateral.1.1/node_Conv_555/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2562,60 +2580,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="167" name="rough/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="168" name="rough/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="13408" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="169" name="rough/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="170" name="rough/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="13408" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="171" name="rough/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="172" name="val_0" type="Const" version="opset1">
-			<data element_type="i64" shape="1" offset="13412" size="8" />
+		<layer id="169" name="val_0" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="13408" size="8" />
 			<output>
 				<port id="0" precision="I64" names="val_0">
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="173" name="/node_unsqueeze" type="Unsqueeze" version="opset1">
+		<layer id="170" name="guide_maps/node_unsqueeze" type="Unsqueeze" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2635,13 +2608,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="174" name="scalar_tensor_default" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="13420" size="4" />
+		<layer id="171" name="scalar_tensor_default_3" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="13416" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="scalar_tensor_default" />
+				<port id="0" precision="FP32" names="scalar_tensor_default_3" />
 			</output>
 		</layer>
-		<layer id="175" name="/node_mul_48" type="Multiply" version="opset1">
+		<layer id="172" name="/node_mul_96" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2653,7 +2626,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="mul_48">
+				<port id="2" precision="FP32" names="mul_96">
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -2661,13 +2634,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="176" name="scalar_tensor_default_1" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="13424" size="4" />
+		<layer id="173" name="scalar_tensor_default_1" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="13420" size="4" />
 			<output>
 				<port id="0" precision="FP32" names="scalar_tensor_default_1" />
 			</output>
 		</layer>
-		<layer id="177" name="/node_sub_4" type="Subtract" version="opset1">
+		<layer id="174" name="/node_sub_28" type="Subtract" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2679,7 +2652,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="sub_4">
+				<port id="2" precision="FP32" names="sub_28">
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -2687,8 +2660,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="178" name="guide.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 6, 6" offset="13428" size="2304" />
+		<layer id="175" name="guide.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 6, 6" offset="13424" size="2304" />
 			<output>
 				<port id="0" precision="FP32" names="guide.weight">
 					<dim>16</dim>
@@ -2698,7 +2671,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="179" name="guide/node_conv2d/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="176" name="guide/node_conv2d/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="4, 4" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2723,8 +2696,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="180" name="Reshape_170" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="15732" size="64" />
+		<layer id="177" name="Reshape_198" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 16, 1, 1" offset="15728" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2734,7 +2707,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="181" name="guide/node_conv2d" type="Add" version="opset1">
+		<layer id="178" name="guide/node_conv2d" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2759,49 +2732,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="182" name="/node_relu" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>16</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu">
-					<dim>1</dim>
-					<dim>16</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="183" name="/node_relu/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="179" name="guide/node_conv2d/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="15792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="184" name="/node_relu/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="180" name="guide/node_conv2d/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="185" name="/node_relu/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="181" name="guide/node_conv2d/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="15792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="186" name="/node_relu/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="182" name="guide/node_conv2d/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="15796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="187" name="/node_relu/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="183" name="guide/node_conv2d/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2824,8 +2779,638 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="188" name="Constant_313831" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 16, 1, 1" offset="15800" size="384" />
+		<layer id="184" name="val_4" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="15800" size="4" />
+			<output>
+				<port id="0" precision="FP32" names="val_4" />
+			</output>
+		</layer>
+		<layer id="185" name="val_2" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="15804" size="4" />
+			<output>
+				<port id="0" precision="FP32" names="val_2" />
+			</output>
+		</layer>
+		<layer id="186" name="guide_maps/node_avg_pool2d" type="AvgPool" version="opset1">
+			<data kernel="2, 2" strides="2, 2" pads_begin="0, 0" pads_end="0, 0" exclude-pad="false" auto_pad="explicit" rounding_type="floor" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="avg_pool2d">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="187" name="Maximum_167" type="Maximum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="188" name="guide_maps/node_clamp" type="Minimum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="clamp">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="189" name="scalar_tensor_default" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="15808" size="4" />
+			<output>
+				<port id="0" precision="FP32" names="scalar_tensor_default" />
+			</output>
+		</layer>
+		<layer id="190" name="guide_maps/node_sub_6" type="Subtract" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="sub_6">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="191" name="guide_maps/node_div" type="Divide" version="opset1">
+			<data auto_broadcast="numpy" m_pythondiv="true" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="div">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="192" name="guide_maps/node_log" type="Log" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="log">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="193" name="guide_maps/node_sub_13" type="Subtract" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="sub_13">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="194" name="guide_maps/node_relu" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="195" name="guide_maps/node_unsqueeze_1" type="Unsqueeze" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="I64">
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="unsqueeze_1">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="196" name="guide_maps/node_mul_83" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="mul_83">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="197" name="guide_maps/node_cat" type="Concat" version="opset1">
+			<data axis="1" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="3" precision="FP32" names="cat">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="198" name="guide_evidence.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 3, 2, 2" offset="15812" size="768" />
+			<output>
+				<port id="0" precision="FP32" names="guide_evidence.weight">
+					<dim>16</dim>
+					<dim>3</dim>
+					<dim>2</dim>
+					<dim>2</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="199" name="guide_evidence/node_Conv_538" type="Convolution" version="opset1">
+			<data strides="2, 2" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>16</dim>
+					<dim>3</dim>
+					<dim>2</dim>
+					<dim>2</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_1">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="200" name="guide_evidence/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16580" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="201" name="guide_evidence/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16584" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="202" name="guide_evidence/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16580" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="203" name="guide_evidence/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16584" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="204" name="guide_evidence/node_Conv_538/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="205" name="/node_add_67" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_67">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="206" name="/node_add_67/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16588" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="207" name="/node_add_67/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16592" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="208" name="/node_add_67/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16588" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="209" name="/node_add_67/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16592" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="210" name="/node_add_67/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="211" name="val_394" type="Const" version="opset1">
+			<data element_type="i64" shape="2" offset="16596" size="16" />
+			<output>
+				<port id="0" precision="I64" names="val_394">
+					<dim>2</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="212" name="/node_Unsqueeze_537" type="Unsqueeze" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="I64">
+					<dim>2</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="unsqueeze_3">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="213" name="val_8" type="Const" version="opset1">
+			<data element_type="i64" shape="1" offset="16612" size="8" />
+			<output>
+				<port id="0" precision="I64" names="val_8">
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="214" name="/node_unsqueeze_4" type="Unsqueeze" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="I64">
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="unsqueeze_4">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="215" name="guide_share.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="16620" size="64" />
+			<output>
+				<port id="0" precision="FP32" names="guide_share.weight">
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="216" name="guide_share/node_Conv_539" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_2">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="217" name="guide_share/node_Conv_539/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16684" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="218" name="guide_share/node_Conv_539/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16688" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="219" name="guide_share/node_Conv_539/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16684" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="220" name="guide_share/node_Conv_539/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16688" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="221" name="guide_share/node_Conv_539/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="222" name="/node_add_72" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_72">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="223" name="/node_relu_1" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_1">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="224" name="/node_relu_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="225" name="/node_relu_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16692" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="226" name="/node_relu_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="227" name="/node_relu_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16692" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="228" name="/node_relu_1/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>16</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="229" name="Constant_314476" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 16, 1, 1" offset="16696" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -2835,7 +3420,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="189" name="Convert_313832" type="Convert" version="opset1">
+		<layer id="230" name="Convert_314477" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2854,8 +3439,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="190" name="Constant_313833" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="16184" size="96" />
+		<layer id="231" name="Constant_314478" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="17080" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -2865,7 +3450,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="191" name="to_decoder.0/node_conv2d_56/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="232" name="to_decoder.0/node_conv2d_58/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2890,7 +3475,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="192" name="to_decoder.0/node_conv2d_56/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="233" name="to_decoder.0/node_conv2d_58/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2915,8 +3500,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="193" name="Reshape_1663" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="16280" size="96" />
+		<layer id="234" name="Reshape_1697" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="17176" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -2926,7 +3511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="194" name="to_decoder.0/node_conv2d_56" type="Add" version="opset1">
+		<layer id="235" name="to_decoder.0/node_conv2d_58" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2943,7 +3528,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_56">
+				<port id="2" precision="FP32" names="conv2d_58">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -2951,31 +3536,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="195" name="to_decoder.0/node_conv2d_56/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16376" size="4" />
+		<layer id="236" name="to_decoder.0/node_conv2d_58/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="196" name="to_decoder.0/node_conv2d_56/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16380" size="4" />
+		<layer id="237" name="to_decoder.0/node_conv2d_58/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="197" name="to_decoder.0/node_conv2d_56/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16376" size="4" />
+		<layer id="238" name="to_decoder.0/node_conv2d_58/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="198" name="to_decoder.0/node_conv2d_56/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16380" size="4" />
+		<layer id="239" name="to_decoder.0/node_conv2d_58/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="199" name="to_decoder.0/node_conv2d_56/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="240" name="to_decoder.0/node_conv2d_58/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2998,7 +3583,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="200" name="/node_add_420" type="Add" version="opset1">
+		<layer id="241" name="/node_add_480" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3015,7 +3600,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_420">
+				<port id="2" precision="FP32" names="add_480">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -3023,31 +3608,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="201" name="/node_add_420/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16384" size="4" />
+		<layer id="242" name="/node_add_480/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="202" name="/node_add_420/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16388" size="4" />
+		<layer id="243" name="/node_add_480/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="203" name="/node_add_420/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16384" size="4" />
+		<layer id="244" name="/node_add_480/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="204" name="/node_add_420/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16388" size="4" />
+		<layer id="245" name="/node_add_480/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="205" name="/node_add_420/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="246" name="/node_add_480/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3070,7 +3655,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="206" name="Constant_551" type="Const" version="opset1">
+		<layer id="247" name="Constant_585" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -3078,7 +3663,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="207" name="/node_permute_1" type="Transpose" version="opset1">
+		<layer id="248" name="/node_permute_1" type="Transpose" version="opset1">
 			<input>
 				<port id="0" precision="U8">
 					<dim>1</dim>
@@ -3099,7 +3684,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="208" name="/node__to_copy_1" type="Convert" version="opset1">
+		<layer id="249" name="/node__to_copy_1" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="U8">
@@ -3118,7 +3703,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="209" name="/node_div_1" type="Divide" version="opset1">
+		<layer id="250" name="/node_div_2" type="Divide" version="opset1">
 			<data auto_broadcast="numpy" m_pythondiv="true" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3130,7 +3715,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="div_1">
+				<port id="2" precision="FP32" names="div_2">
 					<dim>1</dim>
 					<dim>4</dim>
 					<dim>-1</dim>
@@ -3138,31 +3723,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="210" name="/node_div_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="251" name="/node_div_2/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="211" name="/node_div_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16392" size="4" />
+		<layer id="252" name="/node_div_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="212" name="/node_div_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="253" name="/node_div_2/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="213" name="/node_div_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="16392" size="4" />
+		<layer id="254" name="/node_div_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="17288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="214" name="/node_div_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="255" name="/node_div_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3185,8 +3770,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="215" name="Constant_313835" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 4, 4, 4" offset="16396" size="1024" />
+		<layer id="256" name="Constant_314480" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 4, 4, 4" offset="17292" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3196,7 +3781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="216" name="Convert_313836" type="Convert" version="opset1">
+		<layer id="257" name="Convert_314481" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3215,8 +3800,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="217" name="Constant_313837" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="17420" size="64" />
+		<layer id="258" name="Constant_314482" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="18316" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3226,7 +3811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="218" name="cues.1/node_Conv_502/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="259" name="cues.1/node_Conv_541/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3251,7 +3836,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="219" name="cues.1/node_Conv_502/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="260" name="cues.1/node_Conv_541/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3276,8 +3861,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="220" name="Reshape_567" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="17484" size="64" />
+		<layer id="261" name="Reshape_601" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 16, 1, 1" offset="18380" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3287,7 +3872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="221" name="cues.1/node_Conv_502" type="Add" version="opset1">
+		<layer id="262" name="cues.1/node_Conv_541" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3312,31 +3897,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="222" name="cues.1/node_Conv_502/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="17548" size="4" />
+		<layer id="263" name="cues.1/node_Conv_541/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="223" name="cues.1/node_Conv_502/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="17552" size="4" />
+		<layer id="264" name="cues.1/node_Conv_541/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="224" name="cues.1/node_Conv_502/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="17548" size="4" />
+		<layer id="265" name="cues.1/node_Conv_541/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="225" name="cues.1/node_Conv_502/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="17552" size="4" />
+		<layer id="266" name="cues.1/node_Conv_541/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="226" name="cues.1/node_Conv_502/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="267" name="cues.1/node_Conv_541/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3359,8 +3944,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="227" name="Constant_313839" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 24, 1, 1" offset="17556" size="384" />
+		<layer id="268" name="Constant_314484" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 24, 1, 1" offset="18452" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3370,7 +3955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="228" name="Convert_313840" type="Convert" version="opset1">
+		<layer id="269" name="Convert_314485" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3389,8 +3974,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="229" name="Constant_313841" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="17940" size="64" />
+		<layer id="270" name="Constant_314486" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="18836" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3400,7 +3985,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="230" name="texture/node_conv2d_14/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="271" name="texture/node_conv2d_16/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3425,7 +4010,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="231" name="texture/node_conv2d_14/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="272" name="texture/node_conv2d_16/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3450,8 +4035,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="232" name="Reshape_581" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="18004" size="64" />
+		<layer id="273" name="Reshape_615" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 16, 1, 1" offset="18900" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3461,7 +4046,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="233" name="texture/node_conv2d_14" type="Add" version="opset1">
+		<layer id="274" name="texture/node_conv2d_16" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3478,7 +4063,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_14">
+				<port id="2" precision="FP32" names="conv2d_16">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -3486,13 +4071,13 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="234" name="val_54" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="18068" size="4" />
+		<layer id="275" name="val_71" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18964" size="4" />
 			<output>
-				<port id="0" precision="FP32" names="val_54" />
+				<port id="0" precision="FP32" names="val_71" />
 			</output>
 		</layer>
-		<layer id="235" name="/node_mul_201" type="Multiply" version="opset1">
+		<layer id="276" name="/node_mul_261" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3504,7 +4089,7 @@
 				<port id="1" precision="FP32" />
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="mul_201">
+				<port id="2" precision="FP32" names="mul_261">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -3512,31 +4097,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="236" name="/node_mul_201/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="18072" size="4" />
+		<layer id="277" name="/node_mul_261/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="237" name="/node_mul_201/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="18076" size="4" />
+		<layer id="278" name="/node_mul_261/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="238" name="/node_mul_201/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="18072" size="4" />
+		<layer id="279" name="/node_mul_261/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18968" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="239" name="/node_mul_201/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="18076" size="4" />
+		<layer id="280" name="/node_mul_261/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="18972" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="240" name="/node_mul_201/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="281" name="/node_mul_261/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3559,7 +4144,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="241" name="/node_add_143" type="Add" version="opset1">
+		<layer id="282" name="/node_add_187" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3576,7 +4161,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_143">
+				<port id="2" precision="FP32" names="add_187">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -3584,7 +4169,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="242" name="/node_relu_1" type="ReLU" version="opset1">
+		<layer id="283" name="/node_relu_2" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3594,7 +4179,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_1">
+				<port id="1" precision="FP32" names="relu_2">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -3602,31 +4187,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="243" name="/node_relu_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="284" name="/node_relu_2/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="244" name="/node_relu_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="15796" size="4" />
+		<layer id="285" name="/node_relu_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="245" name="/node_relu_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="286" name="/node_relu_2/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="246" name="/node_relu_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="15796" size="4" />
+		<layer id="287" name="/node_relu_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="16692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="247" name="/node_relu_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="288" name="/node_relu_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3649,7 +4234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="248" name="/node_cat" type="Concat" version="opset1">
+		<layer id="289" name="/node_cat_1" type="Concat" version="opset1">
 			<data axis="1" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3666,7 +4251,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="cat">
+				<port id="2" precision="FP32" names="cat_1">
 					<dim>1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -3674,8 +4259,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="249" name="Constant_313843" type="Const" version="opset1">
-			<data element_type="i8" shape="16, 32, 3, 3" offset="18080" size="4608" />
+		<layer id="290" name="Constant_314488" type="Const" version="opset1">
+			<data element_type="i8" shape="16, 32, 3, 3" offset="18976" size="4608" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>16</dim>
@@ -3685,7 +4270,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="250" name="Convert_313844" type="Convert" version="opset1">
+		<layer id="291" name="Convert_314489" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3704,8 +4289,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="251" name="Constant_313845" type="Const" version="opset1">
-			<data element_type="f32" shape="16, 1, 1, 1" offset="22688" size="64" />
+		<layer id="292" name="Constant_314490" type="Const" version="opset1">
+			<data element_type="f32" shape="16, 1, 1, 1" offset="23584" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>16</dim>
@@ -3715,7 +4300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="252" name="motion.0.1/node_Conv_504/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="293" name="motion.0.1/node_Conv_543/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3740,7 +4325,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="253" name="motion.0.1/node_Conv_504/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="294" name="motion.0.1/node_Conv_543/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3765,8 +4350,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="254" name="Reshape_600" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 16, 1, 1" offset="22752" size="64" />
+		<layer id="295" name="Reshape_634" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 16, 1, 1" offset="23648" size="64" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3776,7 +4361,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="255" name="motion.0.1/node_Conv_504" type="Add" version="opset1">
+		<layer id="296" name="motion.0.1/node_Conv_543" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3801,7 +4386,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="256" name="/node_relu_2" type="ReLU" version="opset1">
+		<layer id="297" name="/node_relu_3" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3811,7 +4396,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_2">
+				<port id="1" precision="FP32" names="relu_3">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -3819,31 +4404,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="257" name="/node_relu_2/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="298" name="/node_relu_3/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="258" name="/node_relu_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22816" size="4" />
+		<layer id="299" name="/node_relu_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="23712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="259" name="/node_relu_2/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="300" name="/node_relu_3/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="260" name="/node_relu_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="22816" size="4" />
+		<layer id="301" name="/node_relu_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="23712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="261" name="/node_relu_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="302" name="/node_relu_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3866,8 +4451,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="262" name="Constant_313847" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 16, 1, 1" offset="22820" size="384" />
+		<layer id="303" name="Constant_314492" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 16, 1, 1" offset="23716" size="384" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -3877,7 +4462,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="263" name="Convert_313848" type="Convert" version="opset1">
+		<layer id="304" name="Convert_314493" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3896,8 +4481,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="264" name="Constant_313849" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="23204" size="96" />
+		<layer id="305" name="Constant_314494" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="24100" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -3907,7 +4492,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="265" name="motion_to_decoder.0/node_Conv_523/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="306" name="motion_to_decoder.0/node_Conv_562/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3932,7 +4517,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="266" name="motion_to_decoder.0/node_Conv_523" type="Convolution" version="opset1">
+		<layer id="307" name="motion_to_decoder.0/node_Conv_562" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3949,7 +4534,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_57">
+				<port id="2" precision="FP32" names="conv2d_59">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -3957,31 +4542,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="267" name="motion_to_decoder.0/node_Conv_523/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23300" size="4" />
+		<layer id="308" name="motion_to_decoder.0/node_Conv_562/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="268" name="motion_to_decoder.0/node_Conv_523/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23304" size="4" />
+		<layer id="309" name="motion_to_decoder.0/node_Conv_562/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24200" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="269" name="motion_to_decoder.0/node_Conv_523/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23300" size="4" />
+		<layer id="310" name="motion_to_decoder.0/node_Conv_562/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="270" name="motion_to_decoder.0/node_Conv_523/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23304" size="4" />
+		<layer id="311" name="motion_to_decoder.0/node_Conv_562/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24200" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="271" name="motion_to_decoder.0/node_Conv_523/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="312" name="motion_to_decoder.0/node_Conv_562/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4004,7 +4589,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="272" name="/node_add_427" type="Add" version="opset1">
+		<layer id="313" name="/node_add_488" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4021,7 +4606,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_427">
+				<port id="2" precision="FP32" names="add_488">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -4029,31 +4614,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="273" name="/node_add_427/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23308" size="4" />
+		<layer id="314" name="/node_add_488/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24204" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="274" name="/node_add_427/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23312" size="4" />
+		<layer id="315" name="/node_add_488/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24208" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="275" name="/node_add_427/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23308" size="4" />
+		<layer id="316" name="/node_add_488/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24204" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="276" name="/node_add_427/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="23312" size="4" />
+		<layer id="317" name="/node_add_488/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="24208" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="277" name="/node_add_427/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="318" name="/node_add_488/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4076,8 +4661,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="278" name="Constant_313851" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 24, 1, 1" offset="23316" size="1536" />
+		<layer id="319" name="Constant_314496" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 24, 1, 1" offset="24212" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -4087,7 +4672,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="279" name="Convert_313852" type="Convert" version="opset1">
+		<layer id="320" name="Convert_314497" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4106,8 +4691,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="280" name="Constant_313853" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="24852" size="256" />
+		<layer id="321" name="Constant_314498" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="25748" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -4117,7 +4702,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="281" name="blocks.3.expand/node_conv2d_10/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="322" name="blocks.3.expand/node_conv2d_12/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4142,7 +4727,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="282" name="blocks.3.expand/node_conv2d_10/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="323" name="blocks.3.expand/node_conv2d_12/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4167,8 +4752,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="283" name="Reshape_471" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="25108" size="256" />
+		<layer id="324" name="Reshape_505" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="26004" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4178,7 +4763,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="284" name="blocks.3.expand/node_conv2d_10" type="Add" version="opset1">
+		<layer id="325" name="blocks.3.expand/node_conv2d_12" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4195,7 +4780,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_10">
+				<port id="2" precision="FP32" names="conv2d_12">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -4203,7 +4788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="285" name="Maximum_473" type="Maximum" version="opset1">
+		<layer id="326" name="Maximum_507" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4223,7 +4808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="286" name="blocks.3/node_relu6_6" type="Minimum" version="opset1">
+		<layer id="327" name="blocks.3/node_relu6_6" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4243,8 +4828,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="287" name="blocks.3/node_relu6_6/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="25364" size="256" />
+		<layer id="328" name="blocks.3/node_relu6_6/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="26260" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4254,8 +4839,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="288" name="blocks.3/node_relu6_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="25620" size="256" />
+		<layer id="329" name="blocks.3/node_relu6_6/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="26516" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4265,8 +4850,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="289" name="blocks.3/node_relu6_6/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="25364" size="256" />
+		<layer id="330" name="blocks.3/node_relu6_6/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="26260" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4276,8 +4861,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="290" name="blocks.3/node_relu6_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="25620" size="256" />
+		<layer id="331" name="blocks.3/node_relu6_6/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="26516" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4287,7 +4872,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="291" name="blocks.3/node_relu6_6/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="332" name="blocks.3/node_relu6_6/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4330,8 +4915,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="292" name="Constant_313855" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="25876" size="1600" />
+		<layer id="333" name="Constant_314500" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="26772" size="1600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -4342,7 +4927,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="293" name="Convert_313856" type="Convert" version="opset1">
+		<layer id="334" name="Convert_314501" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4363,8 +4948,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="294" name="Constant_313857" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="27476" size="256" />
+		<layer id="335" name="Constant_314502" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="28372" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -4375,7 +4960,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="295" name="blocks.3.depthwise/node_conv2d_11/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="336" name="blocks.3.depthwise/node_conv2d_13/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4403,7 +4988,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="296" name="blocks.3.depthwise/node_conv2d_11/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="337" name="blocks.3.depthwise/node_conv2d_13/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="2, 2" pads_begin="1, 1" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4429,8 +5014,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="297" name="Reshape_533" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="27732" size="256" />
+		<layer id="338" name="Reshape_567" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="28628" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4440,7 +5025,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="298" name="blocks.3.depthwise/node_conv2d_11" type="Add" version="opset1">
+		<layer id="339" name="blocks.3.depthwise/node_conv2d_13" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4457,7 +5042,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_11">
+				<port id="2" precision="FP32" names="conv2d_13">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -4465,7 +5050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="299" name="Maximum_535" type="Maximum" version="opset1">
+		<layer id="340" name="Maximum_569" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4485,7 +5070,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="300" name="blocks.3/node_relu6_7" type="Minimum" version="opset1">
+		<layer id="341" name="blocks.3/node_relu6_7" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4505,31 +5090,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="301" name="blocks.3/node_relu6_7/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="342" name="blocks.3/node_relu6_7/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="302" name="blocks.3/node_relu6_7/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="343" name="blocks.3/node_relu6_7/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="303" name="blocks.3/node_relu6_7/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="344" name="blocks.3/node_relu6_7/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="304" name="blocks.3/node_relu6_7/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="345" name="blocks.3/node_relu6_7/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="305" name="blocks.3/node_relu6_7/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="346" name="blocks.3/node_relu6_7/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4552,8 +5137,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="306" name="Constant_313859" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 64, 1, 1" offset="27988" size="2560" />
+		<layer id="347" name="Constant_314504" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 64, 1, 1" offset="28884" size="2560" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -4563,7 +5148,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="307" name="Convert_313860" type="Convert" version="opset1">
+		<layer id="348" name="Convert_314505" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4582,8 +5167,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="308" name="Constant_313861" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="30548" size="160" />
+		<layer id="349" name="Constant_314506" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="31444" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -4593,7 +5178,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="309" name="blocks.3.project/node_conv2d_12/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="350" name="blocks.3.project/node_conv2d_14/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4618,7 +5203,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="310" name="blocks.3.project/node_conv2d_12/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="351" name="blocks.3.project/node_conv2d_14/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4643,8 +5228,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="311" name="Reshape_549" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="30708" size="160" />
+		<layer id="352" name="Reshape_583" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="31604" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -4654,7 +5239,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="312" name="blocks.3.project/node_conv2d_12" type="Add" version="opset1">
+		<layer id="353" name="blocks.3.project/node_conv2d_14" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4671,7 +5256,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_12">
+				<port id="2" precision="FP32" names="conv2d_14">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -4679,31 +5264,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="313" name="blocks.3.project/node_conv2d_12/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="30868" size="4" />
+		<layer id="354" name="blocks.3.project/node_conv2d_14/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="31764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="314" name="blocks.3.project/node_conv2d_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="30872" size="4" />
+		<layer id="355" name="blocks.3.project/node_conv2d_14/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="31768" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="315" name="blocks.3.project/node_conv2d_12/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="30868" size="4" />
+		<layer id="356" name="blocks.3.project/node_conv2d_14/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="31764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="316" name="blocks.3.project/node_conv2d_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="30872" size="4" />
+		<layer id="357" name="blocks.3.project/node_conv2d_14/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="31768" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="317" name="blocks.3.project/node_conv2d_12/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="358" name="blocks.3.project/node_conv2d_14/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4726,8 +5311,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="318" name="Constant_313863" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 16, 4, 4" offset="30876" size="10240" />
+		<layer id="359" name="Constant_314508" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 16, 4, 4" offset="31772" size="10240" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -4737,7 +5322,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Convert_313864" type="Convert" version="opset1">
+		<layer id="360" name="Convert_314509" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4756,8 +5341,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Constant_313865" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="41116" size="160" />
+		<layer id="361" name="Constant_314510" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="42012" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -4767,7 +5352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="321" name="to_encoder/node_Conv_511/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="362" name="to_encoder/node_Conv_550/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4792,7 +5377,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="322" name="to_encoder/node_Conv_511" type="Convolution" version="opset1">
+		<layer id="363" name="to_encoder/node_Conv_550" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4809,7 +5394,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_19">
+				<port id="2" precision="FP32" names="conv2d_21">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -4817,31 +5402,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="323" name="to_encoder/node_Conv_511/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41276" size="4" />
+		<layer id="364" name="to_encoder/node_Conv_550/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="324" name="to_encoder/node_Conv_511/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41280" size="4" />
+		<layer id="365" name="to_encoder/node_Conv_550/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="325" name="to_encoder/node_Conv_511/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41276" size="4" />
+		<layer id="366" name="to_encoder/node_Conv_550/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42172" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="326" name="to_encoder/node_Conv_511/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41280" size="4" />
+		<layer id="367" name="to_encoder/node_Conv_550/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42176" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="327" name="to_encoder/node_Conv_511/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="368" name="to_encoder/node_Conv_550/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4864,7 +5449,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="328" name="/node_add_192" type="Add" version="opset1">
+		<layer id="369" name="/node_add_250" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4881,7 +5466,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_192">
+				<port id="2" precision="FP32" names="add_250">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -4889,31 +5474,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="329" name="/node_add_192/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41284" size="4" />
+		<layer id="370" name="/node_add_250/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="330" name="/node_add_192/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41288" size="4" />
+		<layer id="371" name="/node_add_250/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="331" name="/node_add_192/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41284" size="4" />
+		<layer id="372" name="/node_add_250/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="332" name="/node_add_192/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="41288" size="4" />
+		<layer id="373" name="/node_add_250/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="42184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="333" name="/node_add_192/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="374" name="/node_add_250/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4936,8 +5521,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="334" name="Constant_313867" type="Const" version="opset1">
-			<data element_type="i8" shape="32, 16, 3, 3" offset="41292" size="4608" />
+		<layer id="375" name="Constant_314512" type="Const" version="opset1">
+			<data element_type="i8" shape="32, 16, 3, 3" offset="42188" size="4608" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>32</dim>
@@ -4947,7 +5532,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="335" name="Convert_313868" type="Convert" version="opset1">
+		<layer id="376" name="Convert_314513" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4966,8 +5551,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="336" name="Constant_313869" type="Const" version="opset1">
-			<data element_type="f32" shape="32, 1, 1, 1" offset="45900" size="128" />
+		<layer id="377" name="Constant_314514" type="Const" version="opset1">
+			<data element_type="f32" shape="32, 1, 1, 1" offset="46796" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>32</dim>
@@ -4977,7 +5562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="337" name="motion.1.1/node_Conv_506/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="378" name="motion.1.1/node_Conv_545/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5002,7 +5587,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="338" name="motion.1.1/node_Conv_506/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="379" name="motion.1.1/node_Conv_545/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5027,8 +5612,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="339" name="Reshape_615" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 32, 1, 1" offset="46028" size="128" />
+		<layer id="380" name="Reshape_649" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 32, 1, 1" offset="46924" size="128" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5038,7 +5623,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="340" name="motion.1.1/node_Conv_506" type="Add" version="opset1">
+		<layer id="381" name="motion.1.1/node_Conv_545" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5063,7 +5648,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="341" name="/node_relu_3" type="ReLU" version="opset1">
+		<layer id="382" name="/node_relu_4" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5073,7 +5658,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_3">
+				<port id="1" precision="FP32" names="relu_4">
 					<dim>1</dim>
 					<dim>32</dim>
 					<dim>-1</dim>
@@ -5081,31 +5666,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="342" name="/node_relu_3/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="383" name="/node_relu_4/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="343" name="/node_relu_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="46156" size="4" />
+		<layer id="384" name="/node_relu_4/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="47052" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="344" name="/node_relu_3/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="385" name="/node_relu_4/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="345" name="/node_relu_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="46156" size="4" />
+		<layer id="386" name="/node_relu_4/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="47052" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="346" name="/node_relu_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="387" name="/node_relu_4/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5128,8 +5713,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_313871" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 32, 1, 1" offset="46160" size="1280" />
+		<layer id="388" name="Constant_314516" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 32, 1, 1" offset="47056" size="1280" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -5139,7 +5724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="Convert_313872" type="Convert" version="opset1">
+		<layer id="389" name="Convert_314517" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5158,8 +5743,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="Constant_313873" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="47440" size="160" />
+		<layer id="390" name="Constant_314518" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="48336" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -5169,7 +5754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="350" name="motion_to_encoder/node_Conv_512/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="391" name="motion_to_encoder/node_Conv_551/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5194,7 +5779,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="351" name="motion_to_encoder/node_Conv_512" type="Convolution" version="opset1">
+		<layer id="392" name="motion_to_encoder/node_Conv_551" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5211,7 +5796,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_20">
+				<port id="2" precision="FP32" names="conv2d_22">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -5219,31 +5804,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="352" name="motion_to_encoder/node_Conv_512/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47600" size="4" />
+		<layer id="393" name="motion_to_encoder/node_Conv_551/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48496" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="353" name="motion_to_encoder/node_Conv_512/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47604" size="4" />
+		<layer id="394" name="motion_to_encoder/node_Conv_551/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48500" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="354" name="motion_to_encoder/node_Conv_512/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47600" size="4" />
+		<layer id="395" name="motion_to_encoder/node_Conv_551/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48496" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="355" name="motion_to_encoder/node_Conv_512/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47604" size="4" />
+		<layer id="396" name="motion_to_encoder/node_Conv_551/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48500" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="356" name="motion_to_encoder/node_Conv_512/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="397" name="motion_to_encoder/node_Conv_551/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5266,7 +5851,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="357" name="/node_add_199" type="Add" version="opset1">
+		<layer id="398" name="/node_add_258" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5283,7 +5868,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_199">
+				<port id="2" precision="FP32" names="add_258">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -5291,31 +5876,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="358" name="/node_add_199/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47608" size="4" />
+		<layer id="399" name="/node_add_258/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48504" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="359" name="/node_add_199/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47612" size="4" />
+		<layer id="400" name="/node_add_258/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48508" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="360" name="/node_add_199/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47608" size="4" />
+		<layer id="401" name="/node_add_258/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48504" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="361" name="/node_add_199/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="47612" size="4" />
+		<layer id="402" name="/node_add_258/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="48508" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="362" name="/node_add_199/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="403" name="/node_add_258/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5338,8 +5923,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="363" name="Constant_313875" type="Const" version="opset1">
-			<data element_type="i8" shape="152, 40, 1, 1" offset="47616" size="6080" />
+		<layer id="404" name="Constant_314520" type="Const" version="opset1">
+			<data element_type="i8" shape="152, 40, 1, 1" offset="48512" size="6080" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>152</dim>
@@ -5349,7 +5934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="364" name="Convert_313876" type="Convert" version="opset1">
+		<layer id="405" name="Convert_314521" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5368,8 +5953,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="365" name="Constant_313877" type="Const" version="opset1">
-			<data element_type="f32" shape="152, 1, 1, 1" offset="53696" size="608" />
+		<layer id="406" name="Constant_314522" type="Const" version="opset1">
+			<data element_type="f32" shape="152, 1, 1, 1" offset="54592" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>152</dim>
@@ -5379,7 +5964,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="366" name="blocks.4.expand/node_conv2d_21/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="407" name="blocks.4.expand/node_conv2d_23/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5404,7 +5989,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="367" name="blocks.4.expand/node_conv2d_21/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="408" name="blocks.4.expand/node_conv2d_23/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5429,8 +6014,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="368" name="Reshape_666" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="54304" size="608" />
+		<layer id="409" name="Reshape_700" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="55200" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5440,7 +6025,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="369" name="blocks.4.expand/node_conv2d_21" type="Add" version="opset1">
+		<layer id="410" name="blocks.4.expand/node_conv2d_23" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5457,7 +6042,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_21">
+				<port id="2" precision="FP32" names="conv2d_23">
 					<dim>1</dim>
 					<dim>152</dim>
 					<dim>-1</dim>
@@ -5465,7 +6050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="370" name="Maximum_668" type="Maximum" version="opset1">
+		<layer id="411" name="Maximum_702" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5485,7 +6070,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="371" name="blocks.4/node_relu6_8" type="Minimum" version="opset1">
+		<layer id="412" name="blocks.4/node_relu6_8" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5505,8 +6090,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="372" name="blocks.4/node_relu6_8/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="54912" size="608" />
+		<layer id="413" name="blocks.4/node_relu6_8/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="55808" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5516,8 +6101,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="373" name="blocks.4/node_relu6_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="55520" size="608" />
+		<layer id="414" name="blocks.4/node_relu6_8/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="56416" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5527,8 +6112,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="374" name="blocks.4/node_relu6_8/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="54912" size="608" />
+		<layer id="415" name="blocks.4/node_relu6_8/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="55808" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5538,8 +6123,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="375" name="blocks.4/node_relu6_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="55520" size="608" />
+		<layer id="416" name="blocks.4/node_relu6_8/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="56416" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5549,7 +6134,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="376" name="blocks.4/node_relu6_8/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="417" name="blocks.4/node_relu6_8/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5592,8 +6177,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="377" name="Constant_313879" type="Const" version="opset1">
-			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="56128" size="3800" />
+		<layer id="418" name="Constant_314524" type="Const" version="opset1">
+			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="57024" size="3800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>152</dim>
@@ -5604,7 +6189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="378" name="Convert_313880" type="Convert" version="opset1">
+		<layer id="419" name="Convert_314525" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5625,8 +6210,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="379" name="Constant_313881" type="Const" version="opset1">
-			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="59928" size="608" />
+		<layer id="420" name="Constant_314526" type="Const" version="opset1">
+			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="60824" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>152</dim>
@@ -5637,7 +6222,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="380" name="blocks.4.depthwise/node_conv2d_22/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="421" name="blocks.4.depthwise/node_conv2d_24/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5665,7 +6250,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="381" name="blocks.4.depthwise/node_conv2d_22/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="422" name="blocks.4.depthwise/node_conv2d_24/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5691,8 +6276,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="382" name="Reshape_728" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 152, 1, 1" offset="60536" size="608" />
+		<layer id="423" name="Reshape_762" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 152, 1, 1" offset="61432" size="608" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5702,7 +6287,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="383" name="blocks.4.depthwise/node_conv2d_22" type="Add" version="opset1">
+		<layer id="424" name="blocks.4.depthwise/node_conv2d_24" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5719,7 +6304,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_22">
+				<port id="2" precision="FP32" names="conv2d_24">
 					<dim>1</dim>
 					<dim>152</dim>
 					<dim>-1</dim>
@@ -5727,7 +6312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="384" name="Maximum_730" type="Maximum" version="opset1">
+		<layer id="425" name="Maximum_764" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5747,7 +6332,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="385" name="blocks.4/node_relu6_9" type="Minimum" version="opset1">
+		<layer id="426" name="blocks.4/node_relu6_9" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5767,31 +6352,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="386" name="blocks.4/node_relu6_9/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="427" name="blocks.4/node_relu6_9/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="387" name="blocks.4/node_relu6_9/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="428" name="blocks.4/node_relu6_9/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="388" name="blocks.4/node_relu6_9/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="429" name="blocks.4/node_relu6_9/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="389" name="blocks.4/node_relu6_9/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="430" name="blocks.4/node_relu6_9/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="390" name="blocks.4/node_relu6_9/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="431" name="blocks.4/node_relu6_9/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5814,8 +6399,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="391" name="Constant_313883" type="Const" version="opset1">
-			<data element_type="i8" shape="40, 152, 1, 1" offset="61144" size="6080" />
+		<layer id="432" name="Constant_314528" type="Const" version="opset1">
+			<data element_type="i8" shape="40, 152, 1, 1" offset="62040" size="6080" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>40</dim>
@@ -5825,7 +6410,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="392" name="Convert_313884" type="Convert" version="opset1">
+		<layer id="433" name="Convert_314529" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5844,8 +6429,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="393" name="Constant_313885" type="Const" version="opset1">
-			<data element_type="f32" shape="40, 1, 1, 1" offset="67224" size="160" />
+		<layer id="434" name="Constant_314530" type="Const" version="opset1">
+			<data element_type="f32" shape="40, 1, 1, 1" offset="68120" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>40</dim>
@@ -5855,7 +6440,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="394" name="blocks.4.project/node_conv2d_23/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="435" name="blocks.4.project/node_conv2d_25/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5880,7 +6465,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="395" name="blocks.4.project/node_conv2d_23/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="436" name="blocks.4.project/node_conv2d_25/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5905,8 +6490,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="396" name="Reshape_744" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 40, 1, 1" offset="67384" size="160" />
+		<layer id="437" name="Reshape_778" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 40, 1, 1" offset="68280" size="160" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -5916,7 +6501,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="397" name="blocks.4.project/node_conv2d_23" type="Add" version="opset1">
+		<layer id="438" name="blocks.4.project/node_conv2d_25" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5933,7 +6518,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_23">
+				<port id="2" precision="FP32" names="conv2d_25">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -5941,31 +6526,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="398" name="blocks.4.project/node_conv2d_23/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67544" size="4" />
+		<layer id="439" name="blocks.4.project/node_conv2d_25/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="399" name="blocks.4.project/node_conv2d_23/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67548" size="4" />
+		<layer id="440" name="blocks.4.project/node_conv2d_25/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="400" name="blocks.4.project/node_conv2d_23/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67544" size="4" />
+		<layer id="441" name="blocks.4.project/node_conv2d_25/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="401" name="blocks.4.project/node_conv2d_23/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67548" size="4" />
+		<layer id="442" name="blocks.4.project/node_conv2d_25/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="402" name="blocks.4.project/node_conv2d_23/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="443" name="blocks.4.project/node_conv2d_25/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5988,7 +6573,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="403" name="blocks.4/node_add_218" type="Add" version="opset1">
+		<layer id="444" name="blocks.4/node_add_277" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6005,7 +6590,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_218">
+				<port id="2" precision="FP32" names="add_277">
 					<dim>1</dim>
 					<dim>40</dim>
 					<dim>-1</dim>
@@ -6013,31 +6598,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="404" name="blocks.4/node_add_218/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67552" size="4" />
+		<layer id="445" name="blocks.4/node_add_277/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="405" name="blocks.4/node_add_218/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67556" size="4" />
+		<layer id="446" name="blocks.4/node_add_277/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="406" name="blocks.4/node_add_218/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67552" size="4" />
+		<layer id="447" name="blocks.4/node_add_277/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="407" name="blocks.4/node_add_218/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="67556" size="4" />
+		<layer id="448" name="blocks.4/node_add_277/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="68452" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="408" name="blocks.4/node_add_218/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="449" name="blocks.4/node_add_277/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6060,8 +6645,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="409" name="Constant_313887" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 40, 1, 1" offset="67560" size="1920" />
+		<layer id="450" name="Constant_314532" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 40, 1, 1" offset="68456" size="1920" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6071,7 +6656,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="410" name="Convert_313888" type="Convert" version="opset1">
+		<layer id="451" name="Convert_314533" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6090,8 +6675,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="411" name="Constant_313889" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="69480" size="192" />
+		<layer id="452" name="Constant_314534" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="70376" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6101,7 +6686,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="412" name="lateral.2.1/node_Conv_518/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="453" name="lateral.2.1/node_Conv_557/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6126,7 +6711,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="413" name="lateral.2.1/node_Conv_518/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="454" name="lateral.2.1/node_Conv_557/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6151,8 +6736,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="414" name="Reshape_1621" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="69672" size="192" />
+		<layer id="455" name="Reshape_1655" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="70568" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6162,7 +6747,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="415" name="lateral.2.1/node_Conv_518" type="Add" version="opset1">
+		<layer id="456" name="lateral.2.1/node_Conv_557" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6187,31 +6772,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="416" name="lateral.2.1/node_Conv_518/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69864" size="4" />
+		<layer id="457" name="lateral.2.1/node_Conv_557/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="417" name="lateral.2.1/node_Conv_518/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69868" size="4" />
+		<layer id="458" name="lateral.2.1/node_Conv_557/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="418" name="lateral.2.1/node_Conv_518/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69864" size="4" />
+		<layer id="459" name="lateral.2.1/node_Conv_557/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70760" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="419" name="lateral.2.1/node_Conv_518/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69868" size="4" />
+		<layer id="460" name="lateral.2.1/node_Conv_557/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70764" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="420" name="lateral.2.1/node_Conv_518/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="461" name="lateral.2.1/node_Conv_557/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6234,7 +6819,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="421" name="/node_avg_pool2d" type="AvgPool" version="opset1">
+		<layer id="462" name="/node_avg_pool2d_1" type="AvgPool" version="opset1">
 			<data kernel="2, 2" strides="2, 2" pads_begin="0, 0" pads_end="0, 0" exclude-pad="false" auto_pad="explicit" rounding_type="floor" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6245,7 +6830,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="avg_pool2d">
+				<port id="1" precision="FP32" names="avg_pool2d_1">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -6253,31 +6838,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="422" name="/node_avg_pool2d/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="463" name="/node_avg_pool2d_1/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="423" name="/node_avg_pool2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69872" size="4" />
+		<layer id="464" name="/node_avg_pool2d_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70768" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="424" name="/node_avg_pool2d/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="465" name="/node_avg_pool2d_1/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="425" name="/node_avg_pool2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="69872" size="4" />
+		<layer id="466" name="/node_avg_pool2d_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="70768" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="426" name="/node_avg_pool2d/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="467" name="/node_avg_pool2d_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6300,8 +6885,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="427" name="Constant_313891" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 16, 1, 1" offset="69876" size="768" />
+		<layer id="468" name="Constant_314536" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 16, 1, 1" offset="70772" size="768" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6311,7 +6896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="428" name="Convert_313892" type="Convert" version="opset1">
+		<layer id="469" name="Convert_314537" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6330,8 +6915,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="429" name="Constant_313893" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="70644" size="192" />
+		<layer id="470" name="Constant_314538" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="71540" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6341,7 +6926,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="430" name="to_decoder.1/node_conv2d_58/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="471" name="to_decoder.1/node_conv2d_60/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6366,7 +6951,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="431" name="to_decoder.1/node_conv2d_58/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="472" name="to_decoder.1/node_conv2d_60/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6391,8 +6976,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="432" name="Reshape_1682" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="70836" size="192" />
+		<layer id="473" name="Reshape_1716" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="71732" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6402,7 +6987,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="433" name="to_decoder.1/node_conv2d_58" type="Add" version="opset1">
+		<layer id="474" name="to_decoder.1/node_conv2d_60" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6419,7 +7004,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_58">
+				<port id="2" precision="FP32" names="conv2d_60">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -6427,31 +7012,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="434" name="to_decoder.1/node_conv2d_58/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71028" size="4" />
+		<layer id="475" name="to_decoder.1/node_conv2d_60/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="435" name="to_decoder.1/node_conv2d_58/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71032" size="4" />
+		<layer id="476" name="to_decoder.1/node_conv2d_60/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71928" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="436" name="to_decoder.1/node_conv2d_58/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71028" size="4" />
+		<layer id="477" name="to_decoder.1/node_conv2d_60/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="437" name="to_decoder.1/node_conv2d_58/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71032" size="4" />
+		<layer id="478" name="to_decoder.1/node_conv2d_60/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71928" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="438" name="to_decoder.1/node_conv2d_58/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="479" name="to_decoder.1/node_conv2d_60/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6474,7 +7059,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="439" name="/node_add_437" type="Add" version="opset1">
+		<layer id="480" name="/node_add_500" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6491,7 +7076,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_437">
+				<port id="2" precision="FP32" names="add_500">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -6499,31 +7084,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="440" name="/node_add_437/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71036" size="4" />
+		<layer id="481" name="/node_add_500/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="441" name="/node_add_437/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71040" size="4" />
+		<layer id="482" name="/node_add_500/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="442" name="/node_add_437/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71036" size="4" />
+		<layer id="483" name="/node_add_500/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71932" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="443" name="/node_add_437/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="71040" size="4" />
+		<layer id="484" name="/node_add_500/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="71936" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="444" name="/node_add_437/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="485" name="/node_add_500/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6546,8 +7131,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Constant_313895" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 1, 1" offset="71044" size="1536" />
+		<layer id="486" name="Constant_314540" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 1, 1" offset="71940" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -6557,7 +7142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="Convert_313896" type="Convert" version="opset1">
+		<layer id="487" name="Convert_314541" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6576,8 +7161,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="447" name="Constant_313897" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="72580" size="192" />
+		<layer id="488" name="Constant_314542" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="73476" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -6587,7 +7172,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="448" name="motion_to_decoder.1/node_Conv_524/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="489" name="motion_to_decoder.1/node_Conv_563/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6612,7 +7197,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="449" name="motion_to_decoder.1/node_Conv_524" type="Convolution" version="opset1">
+		<layer id="490" name="motion_to_decoder.1/node_Conv_563" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6629,7 +7214,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_59">
+				<port id="2" precision="FP32" names="conv2d_61">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -6637,31 +7222,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="450" name="motion_to_decoder.1/node_Conv_524/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72772" size="4" />
+		<layer id="491" name="motion_to_decoder.1/node_Conv_563/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="451" name="motion_to_decoder.1/node_Conv_524/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72776" size="4" />
+		<layer id="492" name="motion_to_decoder.1/node_Conv_563/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="452" name="motion_to_decoder.1/node_Conv_524/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72772" size="4" />
+		<layer id="493" name="motion_to_decoder.1/node_Conv_563/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="453" name="motion_to_decoder.1/node_Conv_524/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72776" size="4" />
+		<layer id="494" name="motion_to_decoder.1/node_Conv_563/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73672" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="454" name="motion_to_decoder.1/node_Conv_524/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="495" name="motion_to_decoder.1/node_Conv_563/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6684,7 +7269,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="455" name="/node_add_444" type="Add" version="opset1">
+		<layer id="496" name="/node_add_508" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6701,7 +7286,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_444">
+				<port id="2" precision="FP32" names="add_508">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -6709,31 +7294,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="456" name="/node_add_444/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72780" size="4" />
+		<layer id="497" name="/node_add_508/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="457" name="/node_add_444/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72784" size="4" />
+		<layer id="498" name="/node_add_508/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="458" name="/node_add_444/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72780" size="4" />
+		<layer id="499" name="/node_add_508/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="459" name="/node_add_444/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="72784" size="4" />
+		<layer id="500" name="/node_add_508/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="73680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="460" name="/node_add_444/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="501" name="/node_add_508/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6756,8 +7341,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="461" name="Constant_313899" type="Const" version="opset1">
-			<data element_type="i8" shape="120, 40, 1, 1" offset="72788" size="4800" />
+		<layer id="502" name="Constant_314544" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 40, 1, 1" offset="73684" size="4800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>120</dim>
@@ -6767,7 +7352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="462" name="Convert_313900" type="Convert" version="opset1">
+		<layer id="503" name="Convert_314545" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6786,8 +7371,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="463" name="Constant_313901" type="Const" version="opset1">
-			<data element_type="f32" shape="120, 1, 1, 1" offset="77588" size="480" />
+		<layer id="504" name="Constant_314546" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1" offset="78484" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>120</dim>
@@ -6797,7 +7382,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="464" name="blocks.5.expand/node_conv2d_24/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="505" name="blocks.5.expand/node_conv2d_26/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6822,7 +7407,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="465" name="blocks.5.expand/node_conv2d_24/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="506" name="blocks.5.expand/node_conv2d_26/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6847,8 +7432,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="466" name="Reshape_759" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="78068" size="480" />
+		<layer id="507" name="Reshape_793" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="78964" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6858,7 +7443,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="467" name="blocks.5.expand/node_conv2d_24" type="Add" version="opset1">
+		<layer id="508" name="blocks.5.expand/node_conv2d_26" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6875,7 +7460,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_24">
+				<port id="2" precision="FP32" names="conv2d_26">
 					<dim>1</dim>
 					<dim>120</dim>
 					<dim>-1</dim>
@@ -6883,7 +7468,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="468" name="Maximum_761" type="Maximum" version="opset1">
+		<layer id="509" name="Maximum_795" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6903,7 +7488,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="469" name="blocks.5/node_relu6_10" type="Minimum" version="opset1">
+		<layer id="510" name="blocks.5/node_relu6_10" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6923,8 +7508,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="470" name="blocks.5/node_relu6_10/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="78548" size="480" />
+		<layer id="511" name="blocks.5/node_relu6_10/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79444" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6934,8 +7519,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="471" name="blocks.5/node_relu6_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="79028" size="480" />
+		<layer id="512" name="blocks.5/node_relu6_10/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79924" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6945,8 +7530,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="472" name="blocks.5/node_relu6_10/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="78548" size="480" />
+		<layer id="513" name="blocks.5/node_relu6_10/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79444" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6956,8 +7541,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="473" name="blocks.5/node_relu6_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="79028" size="480" />
+		<layer id="514" name="blocks.5/node_relu6_10/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="79924" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -6967,7 +7552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="474" name="blocks.5/node_relu6_10/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="515" name="blocks.5/node_relu6_10/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7010,8 +7595,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="475" name="Constant_313903" type="Const" version="opset1">
-			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="79508" size="1080" />
+		<layer id="516" name="Constant_314548" type="Const" version="opset1">
+			<data element_type="i8" shape="120, 1, 1, 3, 3" offset="80404" size="1080" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>120</dim>
@@ -7022,7 +7607,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="476" name="Convert_313904" type="Convert" version="opset1">
+		<layer id="517" name="Convert_314549" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7043,8 +7628,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="477" name="Constant_313905" type="Const" version="opset1">
-			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="80588" size="480" />
+		<layer id="518" name="Constant_314550" type="Const" version="opset1">
+			<data element_type="f32" shape="120, 1, 1, 1, 1" offset="81484" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>120</dim>
@@ -7055,7 +7640,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="478" name="blocks.5.depthwise/node_conv2d_25/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="519" name="blocks.5.depthwise/node_conv2d_27/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7083,7 +7668,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="479" name="blocks.5.depthwise/node_conv2d_25/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="520" name="blocks.5.depthwise/node_conv2d_27/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="2, 2" pads_begin="0, 0" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7109,8 +7694,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="480" name="Reshape_821" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 120, 1, 1" offset="81068" size="480" />
+		<layer id="521" name="Reshape_855" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 120, 1, 1" offset="81964" size="480" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7120,7 +7705,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="481" name="blocks.5.depthwise/node_conv2d_25" type="Add" version="opset1">
+		<layer id="522" name="blocks.5.depthwise/node_conv2d_27" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7137,7 +7722,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_25">
+				<port id="2" precision="FP32" names="conv2d_27">
 					<dim>1</dim>
 					<dim>120</dim>
 					<dim>-1</dim>
@@ -7145,7 +7730,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="482" name="Maximum_823" type="Maximum" version="opset1">
+		<layer id="523" name="Maximum_857" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7165,7 +7750,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="483" name="blocks.5/node_relu6_11" type="Minimum" version="opset1">
+		<layer id="524" name="blocks.5/node_relu6_11" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7185,31 +7770,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="484" name="blocks.5/node_relu6_11/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="525" name="blocks.5/node_relu6_11/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="485" name="blocks.5/node_relu6_11/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="526" name="blocks.5/node_relu6_11/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="486" name="blocks.5/node_relu6_11/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="527" name="blocks.5/node_relu6_11/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="487" name="blocks.5/node_relu6_11/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="528" name="blocks.5/node_relu6_11/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="488" name="blocks.5/node_relu6_11/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="529" name="blocks.5/node_relu6_11/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7232,8 +7817,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="489" name="Constant_313907" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 120, 1, 1" offset="81548" size="9600" />
+		<layer id="530" name="Constant_314552" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 120, 1, 1" offset="82444" size="9600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -7243,7 +7828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="490" name="Convert_313908" type="Convert" version="opset1">
+		<layer id="531" name="Convert_314553" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7262,8 +7847,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="491" name="Constant_313909" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="91148" size="320" />
+		<layer id="532" name="Constant_314554" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="92044" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -7273,7 +7858,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="492" name="blocks.5.project/node_conv2d_26/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="533" name="blocks.5.project/node_conv2d_28/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7298,7 +7883,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="493" name="blocks.5.project/node_conv2d_26/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="534" name="blocks.5.project/node_conv2d_28/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7323,8 +7908,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="494" name="Reshape_837" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="91468" size="320" />
+		<layer id="535" name="Reshape_871" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 80, 1, 1" offset="92364" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7334,7 +7919,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="495" name="blocks.5.project/node_conv2d_26" type="Add" version="opset1">
+		<layer id="536" name="blocks.5.project/node_conv2d_28" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7351,7 +7936,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_26">
+				<port id="2" precision="FP32" names="conv2d_28">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -7359,31 +7944,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="496" name="blocks.5.project/node_conv2d_26/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="91788" size="4" />
+		<layer id="537" name="blocks.5.project/node_conv2d_28/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="92684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="497" name="blocks.5.project/node_conv2d_26/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="91792" size="4" />
+		<layer id="538" name="blocks.5.project/node_conv2d_28/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="92688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="498" name="blocks.5.project/node_conv2d_26/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="91788" size="4" />
+		<layer id="539" name="blocks.5.project/node_conv2d_28/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="92684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="499" name="blocks.5.project/node_conv2d_26/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="91792" size="4" />
+		<layer id="540" name="blocks.5.project/node_conv2d_28/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="92688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="500" name="blocks.5.project/node_conv2d_26/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="541" name="blocks.5.project/node_conv2d_28/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7406,8 +7991,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="501" name="Constant_313911" type="Const" version="opset1">
-			<data element_type="i8" shape="264, 80, 1, 1" offset="91796" size="21120" />
+		<layer id="542" name="Constant_314556" type="Const" version="opset1">
+			<data element_type="i8" shape="264, 80, 1, 1" offset="92692" size="21120" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>264</dim>
@@ -7417,7 +8002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="502" name="Convert_313912" type="Convert" version="opset1">
+		<layer id="543" name="Convert_314557" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7436,8 +8021,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="503" name="Constant_313913" type="Const" version="opset1">
-			<data element_type="f32" shape="264, 1, 1, 1" offset="112916" size="1056" />
+		<layer id="544" name="Constant_314558" type="Const" version="opset1">
+			<data element_type="f32" shape="264, 1, 1, 1" offset="113812" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>264</dim>
@@ -7447,7 +8032,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="504" name="blocks.6.expand/node_conv2d_27/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="545" name="blocks.6.expand/node_conv2d_29/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7472,7 +8057,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="505" name="blocks.6.expand/node_conv2d_27/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="546" name="blocks.6.expand/node_conv2d_29/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7497,8 +8082,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="506" name="Reshape_851" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="113972" size="1056" />
+		<layer id="547" name="Reshape_885" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="114868" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7508,7 +8093,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="507" name="blocks.6.expand/node_conv2d_27" type="Add" version="opset1">
+		<layer id="548" name="blocks.6.expand/node_conv2d_29" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7525,7 +8110,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_27">
+				<port id="2" precision="FP32" names="conv2d_29">
 					<dim>1</dim>
 					<dim>264</dim>
 					<dim>-1</dim>
@@ -7533,7 +8118,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="508" name="Maximum_853" type="Maximum" version="opset1">
+		<layer id="549" name="Maximum_887" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7553,7 +8138,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="blocks.6/node_relu6_12" type="Minimum" version="opset1">
+		<layer id="550" name="blocks.6/node_relu6_12" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7573,8 +8158,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="510" name="blocks.6/node_relu6_12/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="115028" size="1056" />
+		<layer id="551" name="blocks.6/node_relu6_12/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="115924" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7584,8 +8169,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="511" name="blocks.6/node_relu6_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="116084" size="1056" />
+		<layer id="552" name="blocks.6/node_relu6_12/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="116980" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7595,8 +8180,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="512" name="blocks.6/node_relu6_12/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="115028" size="1056" />
+		<layer id="553" name="blocks.6/node_relu6_12/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="115924" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7606,8 +8191,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="513" name="blocks.6/node_relu6_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="116084" size="1056" />
+		<layer id="554" name="blocks.6/node_relu6_12/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="116980" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7617,7 +8202,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="514" name="blocks.6/node_relu6_12/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="555" name="blocks.6/node_relu6_12/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7660,8 +8245,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="515" name="Constant_313915" type="Const" version="opset1">
-			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="117140" size="2376" />
+		<layer id="556" name="Constant_314560" type="Const" version="opset1">
+			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="118036" size="2376" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>264</dim>
@@ -7672,7 +8257,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="516" name="Convert_313916" type="Convert" version="opset1">
+		<layer id="557" name="Convert_314561" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7693,8 +8278,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="517" name="Constant_313917" type="Const" version="opset1">
-			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="119516" size="1056" />
+		<layer id="558" name="Constant_314562" type="Const" version="opset1">
+			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="120412" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>264</dim>
@@ -7705,7 +8290,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="518" name="blocks.6.depthwise/node_conv2d_28/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="559" name="blocks.6.depthwise/node_conv2d_30/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7733,7 +8318,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="519" name="blocks.6.depthwise/node_conv2d_28/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="560" name="blocks.6.depthwise/node_conv2d_30/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7759,8 +8344,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="520" name="Reshape_913" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="120572" size="1056" />
+		<layer id="561" name="Reshape_947" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 264, 1, 1" offset="121468" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7770,7 +8355,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="521" name="blocks.6.depthwise/node_conv2d_28" type="Add" version="opset1">
+		<layer id="562" name="blocks.6.depthwise/node_conv2d_30" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7787,7 +8372,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_28">
+				<port id="2" precision="FP32" names="conv2d_30">
 					<dim>1</dim>
 					<dim>264</dim>
 					<dim>-1</dim>
@@ -7795,7 +8380,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="522" name="Maximum_915" type="Maximum" version="opset1">
+		<layer id="563" name="Maximum_949" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7815,7 +8400,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="523" name="blocks.6/node_relu6_13" type="Minimum" version="opset1">
+		<layer id="564" name="blocks.6/node_relu6_13" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7835,31 +8420,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="524" name="blocks.6/node_relu6_13/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="565" name="blocks.6/node_relu6_13/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="525" name="blocks.6/node_relu6_13/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="566" name="blocks.6/node_relu6_13/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="526" name="blocks.6/node_relu6_13/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="567" name="blocks.6/node_relu6_13/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="527" name="blocks.6/node_relu6_13/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="568" name="blocks.6/node_relu6_13/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="528" name="blocks.6/node_relu6_13/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="569" name="blocks.6/node_relu6_13/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7882,8 +8467,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="529" name="Constant_313919" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 264, 1, 1" offset="121628" size="21120" />
+		<layer id="570" name="Constant_314564" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 264, 1, 1" offset="122524" size="21120" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -7893,7 +8478,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="Convert_313920" type="Convert" version="opset1">
+		<layer id="571" name="Convert_314565" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7912,8 +8497,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="531" name="Constant_313921" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="142748" size="320" />
+		<layer id="572" name="Constant_314566" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="143644" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -7923,7 +8508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="532" name="blocks.6.project/node_conv2d_29/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="573" name="blocks.6.project/node_conv2d_31/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7948,7 +8533,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="533" name="blocks.6.project/node_conv2d_29/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="574" name="blocks.6.project/node_conv2d_31/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7973,8 +8558,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="534" name="Reshape_929" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="143068" size="320" />
+		<layer id="575" name="Reshape_963" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 80, 1, 1" offset="143964" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -7984,7 +8569,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="535" name="blocks.6.project/node_conv2d_29" type="Add" version="opset1">
+		<layer id="576" name="blocks.6.project/node_conv2d_31" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8001,7 +8586,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_29">
+				<port id="2" precision="FP32" names="conv2d_31">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -8009,31 +8594,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="536" name="blocks.6.project/node_conv2d_29/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143388" size="4" />
+		<layer id="577" name="blocks.6.project/node_conv2d_31/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="537" name="blocks.6.project/node_conv2d_29/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143392" size="4" />
+		<layer id="578" name="blocks.6.project/node_conv2d_31/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="538" name="blocks.6.project/node_conv2d_29/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143388" size="4" />
+		<layer id="579" name="blocks.6.project/node_conv2d_31/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144284" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="539" name="blocks.6.project/node_conv2d_29/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143392" size="4" />
+		<layer id="580" name="blocks.6.project/node_conv2d_31/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144288" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="540" name="blocks.6.project/node_conv2d_29/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="581" name="blocks.6.project/node_conv2d_31/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8056,7 +8641,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="541" name="blocks.6/node_add_255" type="Add" version="opset1">
+		<layer id="582" name="blocks.6/node_add_314" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8073,7 +8658,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_255">
+				<port id="2" precision="FP32" names="add_314">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -8081,31 +8666,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="542" name="blocks.6/node_add_255/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143396" size="4" />
+		<layer id="583" name="blocks.6/node_add_314/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="543" name="blocks.6/node_add_255/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143400" size="4" />
+		<layer id="584" name="blocks.6/node_add_314/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="544" name="blocks.6/node_add_255/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143396" size="4" />
+		<layer id="585" name="blocks.6/node_add_314/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144292" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="545" name="blocks.6/node_add_255/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="143400" size="4" />
+		<layer id="586" name="blocks.6/node_add_314/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="144296" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="546" name="blocks.6/node_add_255/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="587" name="blocks.6/node_add_314/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8128,8 +8713,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="547" name="Constant_313923" type="Const" version="opset1">
-			<data element_type="i8" shape="248, 80, 1, 1" offset="143404" size="19840" />
+		<layer id="588" name="Constant_314568" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 80, 1, 1" offset="144300" size="19840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>248</dim>
@@ -8139,7 +8724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="548" name="Convert_313924" type="Convert" version="opset1">
+		<layer id="589" name="Convert_314569" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8158,8 +8743,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="549" name="Constant_313925" type="Const" version="opset1">
-			<data element_type="f32" shape="248, 1, 1, 1" offset="163244" size="992" />
+		<layer id="590" name="Constant_314570" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1" offset="164140" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>248</dim>
@@ -8169,7 +8754,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="550" name="blocks.7.expand/node_conv2d_30/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="591" name="blocks.7.expand/node_conv2d_32/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8194,7 +8779,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="551" name="blocks.7.expand/node_conv2d_30/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="592" name="blocks.7.expand/node_conv2d_32/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8219,8 +8804,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="552" name="Reshape_944" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="164236" size="992" />
+		<layer id="593" name="Reshape_978" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="165132" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8230,7 +8815,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="553" name="blocks.7.expand/node_conv2d_30" type="Add" version="opset1">
+		<layer id="594" name="blocks.7.expand/node_conv2d_32" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8247,7 +8832,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_30">
+				<port id="2" precision="FP32" names="conv2d_32">
 					<dim>1</dim>
 					<dim>248</dim>
 					<dim>-1</dim>
@@ -8255,7 +8840,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="554" name="Maximum_946" type="Maximum" version="opset1">
+		<layer id="595" name="Maximum_980" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8275,7 +8860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="555" name="blocks.7/node_relu6_14" type="Minimum" version="opset1">
+		<layer id="596" name="blocks.7/node_relu6_14" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8295,8 +8880,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="556" name="blocks.7/node_relu6_14/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="165228" size="992" />
+		<layer id="597" name="blocks.7/node_relu6_14/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="166124" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8306,8 +8891,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="557" name="blocks.7/node_relu6_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="166220" size="992" />
+		<layer id="598" name="blocks.7/node_relu6_14/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="167116" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8317,8 +8902,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="558" name="blocks.7/node_relu6_14/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="165228" size="992" />
+		<layer id="599" name="blocks.7/node_relu6_14/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="166124" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8328,8 +8913,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="559" name="blocks.7/node_relu6_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="166220" size="992" />
+		<layer id="600" name="blocks.7/node_relu6_14/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="167116" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8339,7 +8924,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="560" name="blocks.7/node_relu6_14/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="601" name="blocks.7/node_relu6_14/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8382,8 +8967,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="561" name="Constant_313927" type="Const" version="opset1">
-			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="167212" size="2232" />
+		<layer id="602" name="Constant_314572" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="168108" size="2232" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>248</dim>
@@ -8394,7 +8979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="562" name="Convert_313928" type="Convert" version="opset1">
+		<layer id="603" name="Convert_314573" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8415,8 +9000,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="563" name="Constant_313929" type="Const" version="opset1">
-			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="169444" size="992" />
+		<layer id="604" name="Constant_314574" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="170340" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>248</dim>
@@ -8427,7 +9012,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="564" name="blocks.7.depthwise/node_conv2d_31/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="605" name="blocks.7.depthwise/node_conv2d_33/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8455,7 +9040,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="565" name="blocks.7.depthwise/node_conv2d_31/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="606" name="blocks.7.depthwise/node_conv2d_33/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="1, 1" pads_end="1, 1" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8481,8 +9066,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="566" name="Reshape_1006" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 248, 1, 1" offset="170436" size="992" />
+		<layer id="607" name="Reshape_1040" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="171332" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8492,7 +9077,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="567" name="blocks.7.depthwise/node_conv2d_31" type="Add" version="opset1">
+		<layer id="608" name="blocks.7.depthwise/node_conv2d_33" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8509,7 +9094,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_31">
+				<port id="2" precision="FP32" names="conv2d_33">
 					<dim>1</dim>
 					<dim>248</dim>
 					<dim>-1</dim>
@@ -8517,7 +9102,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="568" name="Maximum_1008" type="Maximum" version="opset1">
+		<layer id="609" name="Maximum_1042" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8537,7 +9122,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="569" name="blocks.7/node_relu6_15" type="Minimum" version="opset1">
+		<layer id="610" name="blocks.7/node_relu6_15" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8557,31 +9142,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="570" name="blocks.7/node_relu6_15/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="611" name="blocks.7/node_relu6_15/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="571" name="blocks.7/node_relu6_15/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="612" name="blocks.7/node_relu6_15/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="572" name="blocks.7/node_relu6_15/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="613" name="blocks.7/node_relu6_15/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="573" name="blocks.7/node_relu6_15/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="614" name="blocks.7/node_relu6_15/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="574" name="blocks.7/node_relu6_15/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="615" name="blocks.7/node_relu6_15/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8604,8 +9189,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="575" name="Constant_313931" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 248, 1, 1" offset="171428" size="19840" />
+		<layer id="616" name="Constant_314576" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 248, 1, 1" offset="172324" size="19840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
@@ -8615,7 +9200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="576" name="Convert_313932" type="Convert" version="opset1">
+		<layer id="617" name="Convert_314577" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8634,8 +9219,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="577" name="Constant_313933" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="191268" size="320" />
+		<layer id="618" name="Constant_314578" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="192164" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -8645,7 +9230,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="578" name="blocks.7.project/node_conv2d_32/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="619" name="blocks.7.project/node_conv2d_34/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8670,7 +9255,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="579" name="blocks.7.project/node_conv2d_32/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="620" name="blocks.7.project/node_conv2d_34/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8695,8 +9280,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="580" name="Reshape_1022" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="191588" size="320" />
+		<layer id="621" name="Reshape_1056" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 80, 1, 1" offset="192484" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8706,7 +9291,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="581" name="blocks.7.project/node_conv2d_32" type="Add" version="opset1">
+		<layer id="622" name="blocks.7.project/node_conv2d_34" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8723,7 +9308,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_32">
+				<port id="2" precision="FP32" names="conv2d_34">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -8731,31 +9316,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="582" name="blocks.7.project/node_conv2d_32/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191908" size="4" />
+		<layer id="623" name="blocks.7.project/node_conv2d_34/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="583" name="blocks.7.project/node_conv2d_32/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191912" size="4" />
+		<layer id="624" name="blocks.7.project/node_conv2d_34/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="584" name="blocks.7.project/node_conv2d_32/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191908" size="4" />
+		<layer id="625" name="blocks.7.project/node_conv2d_34/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="585" name="blocks.7.project/node_conv2d_32/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191912" size="4" />
+		<layer id="626" name="blocks.7.project/node_conv2d_34/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="586" name="blocks.7.project/node_conv2d_32/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="627" name="blocks.7.project/node_conv2d_34/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8778,7 +9363,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="587" name="blocks.7/node_add_274" type="Add" version="opset1">
+		<layer id="628" name="blocks.7/node_add_333" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8795,7 +9380,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_274">
+				<port id="2" precision="FP32" names="add_333">
 					<dim>1</dim>
 					<dim>80</dim>
 					<dim>-1</dim>
@@ -8803,31 +9388,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="588" name="blocks.7/node_add_274/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191916" size="4" />
+		<layer id="629" name="blocks.7/node_add_333/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="589" name="blocks.7/node_add_274/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191920" size="4" />
+		<layer id="630" name="blocks.7/node_add_333/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="590" name="blocks.7/node_add_274/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191916" size="4" />
+		<layer id="631" name="blocks.7/node_add_333/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="591" name="blocks.7/node_add_274/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191920" size="4" />
+		<layer id="632" name="blocks.7/node_add_333/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="192816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="592" name="blocks.7/node_add_274/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="633" name="blocks.7/node_add_333/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8850,8 +9435,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="593" name="Constant_313935" type="Const" version="opset1">
-			<data element_type="i8" shape="224, 80, 1, 1" offset="191924" size="17920" />
+		<layer id="634" name="Constant_314580" type="Const" version="opset1">
+			<data element_type="i8" shape="224, 80, 1, 1" offset="192820" size="17920" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>224</dim>
@@ -8861,7 +9446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="594" name="Convert_313936" type="Convert" version="opset1">
+		<layer id="635" name="Convert_314581" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8880,8 +9465,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="595" name="Constant_313937" type="Const" version="opset1">
-			<data element_type="f32" shape="224, 1, 1, 1" offset="209844" size="896" />
+		<layer id="636" name="Constant_314582" type="Const" version="opset1">
+			<data element_type="f32" shape="224, 1, 1, 1" offset="210740" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>224</dim>
@@ -8891,7 +9476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="596" name="blocks.8.expand/node_conv2d_33/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="637" name="blocks.8.expand/node_conv2d_35/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8916,7 +9501,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="597" name="blocks.8.expand/node_conv2d_33/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="638" name="blocks.8.expand/node_conv2d_35/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8941,8 +9526,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="598" name="Reshape_1037" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 224, 1, 1" offset="210740" size="896" />
+		<layer id="639" name="Reshape_1071" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 224, 1, 1" offset="211636" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -8952,7 +9537,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="599" name="blocks.8.expand/node_conv2d_33" type="Add" version="opset1">
+		<layer id="640" name="blocks.8.expand/node_conv2d_35" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8969,7 +9554,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_33">
+				<port id="2" precision="FP32" names="conv2d_35">
 					<dim>1</dim>
 					<dim>224</dim>
 					<dim>-1</dim>
@@ -8977,7 +9562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="600" name="Maximum_1039" type="Maximum" version="opset1">
+		<layer id="641" name="Maximum_1073" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8997,7 +9582,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="601" name="blocks.8/node_relu6_16" type="Minimum" version="opset1">
+		<layer id="642" name="blocks.8/node_relu6_16" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9017,18 +9602,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="602" name="blocks.8/node_relu6_16/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 224, 1, 1" offset="211636" size="896" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>224</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="603" name="blocks.8/node_relu6_16/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="643" name="blocks.8/node_relu6_16/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 224, 1, 1" offset="212532" size="896" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9039,8 +9613,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="604" name="blocks.8/node_relu6_16/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 224, 1, 1" offset="211636" size="896" />
+		<layer id="644" name="blocks.8/node_relu6_16/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 224, 1, 1" offset="213428" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9050,7 +9624,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="605" name="blocks.8/node_relu6_16/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="645" name="blocks.8/node_relu6_16/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 224, 1, 1" offset="212532" size="896" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9061,7 +9635,18 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="606" name="blocks.8/node_relu6_16/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="646" name="blocks.8/node_relu6_16/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 224, 1, 1" offset="213428" size="896" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>224</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="647" name="blocks.8/node_relu6_16/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9104,8 +9689,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="607" name="Constant_313939" type="Const" version="opset1">
-			<data element_type="i8" shape="224, 1, 1, 5, 5" offset="213428" size="5600" />
+		<layer id="648" name="Constant_314584" type="Const" version="opset1">
+			<data element_type="i8" shape="224, 1, 1, 5, 5" offset="214324" size="5600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>224</dim>
@@ -9116,7 +9701,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="608" name="Convert_313940" type="Convert" version="opset1">
+		<layer id="649" name="Convert_314585" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9137,8 +9722,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="609" name="Constant_313941" type="Const" version="opset1">
-			<data element_type="f32" shape="224, 1, 1, 1, 1" offset="219028" size="896" />
+		<layer id="650" name="Constant_314586" type="Const" version="opset1">
+			<data element_type="f32" shape="224, 1, 1, 1, 1" offset="219924" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>224</dim>
@@ -9149,7 +9734,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="610" name="blocks.8.depthwise/node_conv2d_34/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="651" name="blocks.8.depthwise/node_conv2d_36/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9177,7 +9762,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="611" name="blocks.8.depthwise/node_conv2d_34/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="652" name="blocks.8.depthwise/node_conv2d_36/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9203,8 +9788,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="612" name="Reshape_1099" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 224, 1, 1" offset="219924" size="896" />
+		<layer id="653" name="Reshape_1133" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 224, 1, 1" offset="220820" size="896" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9214,7 +9799,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="613" name="blocks.8.depthwise/node_conv2d_34" type="Add" version="opset1">
+		<layer id="654" name="blocks.8.depthwise/node_conv2d_36" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9231,7 +9816,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_34">
+				<port id="2" precision="FP32" names="conv2d_36">
 					<dim>1</dim>
 					<dim>224</dim>
 					<dim>-1</dim>
@@ -9239,7 +9824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="614" name="Maximum_1101" type="Maximum" version="opset1">
+		<layer id="655" name="Maximum_1135" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9259,7 +9844,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="615" name="blocks.8/node_relu6_17" type="Minimum" version="opset1">
+		<layer id="656" name="blocks.8/node_relu6_17" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9279,31 +9864,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="blocks.8/node_relu6_17/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="657" name="blocks.8/node_relu6_17/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="617" name="blocks.8/node_relu6_17/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="658" name="blocks.8/node_relu6_17/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="618" name="blocks.8/node_relu6_17/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="659" name="blocks.8/node_relu6_17/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="619" name="blocks.8/node_relu6_17/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="660" name="blocks.8/node_relu6_17/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="620" name="blocks.8/node_relu6_17/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="661" name="blocks.8/node_relu6_17/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9326,8 +9911,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="621" name="Constant_313943" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 224, 1, 1" offset="220820" size="25088" />
+		<layer id="662" name="Constant_314588" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 224, 1, 1" offset="221716" size="25088" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -9337,7 +9922,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="622" name="Convert_313944" type="Convert" version="opset1">
+		<layer id="663" name="Convert_314589" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9356,8 +9941,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="623" name="Constant_313945" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="245908" size="448" />
+		<layer id="664" name="Constant_314590" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="246804" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -9367,7 +9952,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="624" name="blocks.8.project/node_conv2d_35/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="665" name="blocks.8.project/node_conv2d_37/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9392,7 +9977,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="625" name="blocks.8.project/node_conv2d_35/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="666" name="blocks.8.project/node_conv2d_37/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9417,8 +10002,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="626" name="Reshape_1115" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="246356" size="448" />
+		<layer id="667" name="Reshape_1149" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="247252" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9428,7 +10013,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="627" name="blocks.8.project/node_conv2d_35" type="Add" version="opset1">
+		<layer id="668" name="blocks.8.project/node_conv2d_37" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9445,7 +10030,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_35">
+				<port id="2" precision="FP32" names="conv2d_37">
 					<dim>1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -9453,31 +10038,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="628" name="blocks.8.project/node_conv2d_35/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="246804" size="4" />
+		<layer id="669" name="blocks.8.project/node_conv2d_37/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="247700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="629" name="blocks.8.project/node_conv2d_35/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="246808" size="4" />
+		<layer id="670" name="blocks.8.project/node_conv2d_37/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="247704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="630" name="blocks.8.project/node_conv2d_35/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="246804" size="4" />
+		<layer id="671" name="blocks.8.project/node_conv2d_37/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="247700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="631" name="blocks.8.project/node_conv2d_35/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="246808" size="4" />
+		<layer id="672" name="blocks.8.project/node_conv2d_37/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="247704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="632" name="blocks.8.project/node_conv2d_35/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="673" name="blocks.8.project/node_conv2d_37/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9500,8 +10085,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="633" name="Constant_313947" type="Const" version="opset1">
-			<data element_type="i8" shape="368, 112, 1, 1" offset="246812" size="41216" />
+		<layer id="674" name="Constant_314592" type="Const" version="opset1">
+			<data element_type="i8" shape="368, 112, 1, 1" offset="247708" size="41216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>368</dim>
@@ -9511,7 +10096,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="634" name="Convert_313948" type="Convert" version="opset1">
+		<layer id="675" name="Convert_314593" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9530,8 +10115,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="635" name="Constant_313949" type="Const" version="opset1">
-			<data element_type="f32" shape="368, 1, 1, 1" offset="288028" size="1472" />
+		<layer id="676" name="Constant_314594" type="Const" version="opset1">
+			<data element_type="f32" shape="368, 1, 1, 1" offset="288924" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>368</dim>
@@ -9541,7 +10126,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="636" name="blocks.9.expand/node_conv2d_36/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="677" name="blocks.9.expand/node_conv2d_38/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9566,7 +10151,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="637" name="blocks.9.expand/node_conv2d_36/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="678" name="blocks.9.expand/node_conv2d_38/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9591,8 +10176,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="638" name="Reshape_1129" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="289500" size="1472" />
+		<layer id="679" name="Reshape_1163" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="290396" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9602,7 +10187,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="639" name="blocks.9.expand/node_conv2d_36" type="Add" version="opset1">
+		<layer id="680" name="blocks.9.expand/node_conv2d_38" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9619,7 +10204,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_36">
+				<port id="2" precision="FP32" names="conv2d_38">
 					<dim>1</dim>
 					<dim>368</dim>
 					<dim>-1</dim>
@@ -9627,7 +10212,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="640" name="Maximum_1131" type="Maximum" version="opset1">
+		<layer id="681" name="Maximum_1165" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9647,7 +10232,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="641" name="blocks.9/node_relu6_18" type="Minimum" version="opset1">
+		<layer id="682" name="blocks.9/node_relu6_18" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9667,8 +10252,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="642" name="blocks.9/node_relu6_18/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="290972" size="1472" />
+		<layer id="683" name="blocks.9/node_relu6_18/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="291868" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9678,8 +10263,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="643" name="blocks.9/node_relu6_18/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="292444" size="1472" />
+		<layer id="684" name="blocks.9/node_relu6_18/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="293340" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9689,8 +10274,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="644" name="blocks.9/node_relu6_18/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="290972" size="1472" />
+		<layer id="685" name="blocks.9/node_relu6_18/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="291868" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9700,8 +10285,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="645" name="blocks.9/node_relu6_18/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="292444" size="1472" />
+		<layer id="686" name="blocks.9/node_relu6_18/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="293340" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9711,7 +10296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="646" name="blocks.9/node_relu6_18/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="687" name="blocks.9/node_relu6_18/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9754,8 +10339,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="647" name="Constant_313951" type="Const" version="opset1">
-			<data element_type="i8" shape="368, 1, 1, 5, 5" offset="293916" size="9200" />
+		<layer id="688" name="Constant_314596" type="Const" version="opset1">
+			<data element_type="i8" shape="368, 1, 1, 5, 5" offset="294812" size="9200" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>368</dim>
@@ -9766,7 +10351,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Convert_313952" type="Convert" version="opset1">
+		<layer id="689" name="Convert_314597" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9787,8 +10372,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="649" name="Constant_313953" type="Const" version="opset1">
-			<data element_type="f32" shape="368, 1, 1, 1, 1" offset="303116" size="1472" />
+		<layer id="690" name="Constant_314598" type="Const" version="opset1">
+			<data element_type="f32" shape="368, 1, 1, 1, 1" offset="304012" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>368</dim>
@@ -9799,7 +10384,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="650" name="blocks.9.depthwise/node_conv2d_37/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="691" name="blocks.9.depthwise/node_conv2d_39/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9827,7 +10412,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="651" name="blocks.9.depthwise/node_conv2d_37/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="692" name="blocks.9.depthwise/node_conv2d_39/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9853,8 +10438,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="652" name="Reshape_1191" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 368, 1, 1" offset="304588" size="1472" />
+		<layer id="693" name="Reshape_1225" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 368, 1, 1" offset="305484" size="1472" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9864,7 +10449,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="653" name="blocks.9.depthwise/node_conv2d_37" type="Add" version="opset1">
+		<layer id="694" name="blocks.9.depthwise/node_conv2d_39" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9881,7 +10466,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_37">
+				<port id="2" precision="FP32" names="conv2d_39">
 					<dim>1</dim>
 					<dim>368</dim>
 					<dim>-1</dim>
@@ -9889,7 +10474,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="654" name="Maximum_1193" type="Maximum" version="opset1">
+		<layer id="695" name="Maximum_1227" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9909,7 +10494,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="655" name="blocks.9/node_relu6_19" type="Minimum" version="opset1">
+		<layer id="696" name="blocks.9/node_relu6_19" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9929,31 +10514,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="656" name="blocks.9/node_relu6_19/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="697" name="blocks.9/node_relu6_19/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="657" name="blocks.9/node_relu6_19/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="698" name="blocks.9/node_relu6_19/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="658" name="blocks.9/node_relu6_19/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="699" name="blocks.9/node_relu6_19/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="659" name="blocks.9/node_relu6_19/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="700" name="blocks.9/node_relu6_19/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="660" name="blocks.9/node_relu6_19/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="701" name="blocks.9/node_relu6_19/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -9976,8 +10561,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="661" name="Constant_313955" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 368, 1, 1" offset="306060" size="41216" />
+		<layer id="702" name="Constant_314600" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 368, 1, 1" offset="306956" size="41216" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -9987,7 +10572,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Convert_313956" type="Convert" version="opset1">
+		<layer id="703" name="Convert_314601" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10006,8 +10591,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="663" name="Constant_313957" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="347276" size="448" />
+		<layer id="704" name="Constant_314602" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="348172" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10017,7 +10602,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="664" name="blocks.9.project/node_conv2d_38/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="705" name="blocks.9.project/node_conv2d_40/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10042,7 +10627,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="665" name="blocks.9.project/node_conv2d_38/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="706" name="blocks.9.project/node_conv2d_40/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10067,8 +10652,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="666" name="Reshape_1207" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="347724" size="448" />
+		<layer id="707" name="Reshape_1241" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="348620" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10078,7 +10663,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="667" name="blocks.9.project/node_conv2d_38" type="Add" version="opset1">
+		<layer id="708" name="blocks.9.project/node_conv2d_40" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10095,7 +10680,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_38">
+				<port id="2" precision="FP32" names="conv2d_40">
 					<dim>1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -10103,31 +10688,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="668" name="blocks.9.project/node_conv2d_38/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348172" size="4" />
+		<layer id="709" name="blocks.9.project/node_conv2d_40/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="669" name="blocks.9.project/node_conv2d_38/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348176" size="4" />
+		<layer id="710" name="blocks.9.project/node_conv2d_40/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="670" name="blocks.9.project/node_conv2d_38/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348172" size="4" />
+		<layer id="711" name="blocks.9.project/node_conv2d_40/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="671" name="blocks.9.project/node_conv2d_38/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348176" size="4" />
+		<layer id="712" name="blocks.9.project/node_conv2d_40/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="672" name="blocks.9.project/node_conv2d_38/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="713" name="blocks.9.project/node_conv2d_40/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10150,7 +10735,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="673" name="blocks.9/node_add_308" type="Add" version="opset1">
+		<layer id="714" name="blocks.9/node_add_367" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10167,7 +10752,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_308">
+				<port id="2" precision="FP32" names="add_367">
 					<dim>1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -10175,31 +10760,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="674" name="blocks.9/node_add_308/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348180" size="4" />
+		<layer id="715" name="blocks.9/node_add_367/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="675" name="blocks.9/node_add_308/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348184" size="4" />
+		<layer id="716" name="blocks.9/node_add_367/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="676" name="blocks.9/node_add_308/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348180" size="4" />
+		<layer id="717" name="blocks.9/node_add_367/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="677" name="blocks.9/node_add_308/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="348184" size="4" />
+		<layer id="718" name="blocks.9/node_add_367/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="349080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="678" name="blocks.9/node_add_308/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="719" name="blocks.9/node_add_367/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10222,8 +10807,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Constant_313959" type="Const" version="opset1">
-			<data element_type="i8" shape="344, 112, 1, 1" offset="348188" size="38528" />
+		<layer id="720" name="Constant_314604" type="Const" version="opset1">
+			<data element_type="i8" shape="344, 112, 1, 1" offset="349084" size="38528" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>344</dim>
@@ -10233,7 +10818,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="680" name="Convert_313960" type="Convert" version="opset1">
+		<layer id="721" name="Convert_314605" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10252,8 +10837,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="681" name="Constant_313961" type="Const" version="opset1">
-			<data element_type="f32" shape="344, 1, 1, 1" offset="386716" size="1376" />
+		<layer id="722" name="Constant_314606" type="Const" version="opset1">
+			<data element_type="f32" shape="344, 1, 1, 1" offset="387612" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>344</dim>
@@ -10263,7 +10848,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="682" name="blocks.10.expand/node_conv2d_39/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="723" name="blocks.10.expand/node_conv2d_41/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10288,7 +10873,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="683" name="blocks.10.expand/node_conv2d_39/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="724" name="blocks.10.expand/node_conv2d_41/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10313,8 +10898,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="684" name="Reshape_1222" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="388092" size="1376" />
+		<layer id="725" name="Reshape_1256" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="388988" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10324,7 +10909,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="685" name="blocks.10.expand/node_conv2d_39" type="Add" version="opset1">
+		<layer id="726" name="blocks.10.expand/node_conv2d_41" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10341,7 +10926,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_39">
+				<port id="2" precision="FP32" names="conv2d_41">
 					<dim>1</dim>
 					<dim>344</dim>
 					<dim>-1</dim>
@@ -10349,7 +10934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="686" name="Maximum_1224" type="Maximum" version="opset1">
+		<layer id="727" name="Maximum_1258" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10369,7 +10954,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="687" name="blocks.10/node_relu6_20" type="Minimum" version="opset1">
+		<layer id="728" name="blocks.10/node_relu6_20" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10389,8 +10974,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="688" name="blocks.10/node_relu6_20/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="389468" size="1376" />
+		<layer id="729" name="blocks.10/node_relu6_20/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="390364" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10400,8 +10985,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="689" name="blocks.10/node_relu6_20/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="390844" size="1376" />
+		<layer id="730" name="blocks.10/node_relu6_20/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="391740" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10411,8 +10996,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="690" name="blocks.10/node_relu6_20/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="389468" size="1376" />
+		<layer id="731" name="blocks.10/node_relu6_20/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="390364" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10422,8 +11007,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="691" name="blocks.10/node_relu6_20/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="390844" size="1376" />
+		<layer id="732" name="blocks.10/node_relu6_20/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="391740" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10433,7 +11018,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="692" name="blocks.10/node_relu6_20/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="733" name="blocks.10/node_relu6_20/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10476,8 +11061,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Constant_313963" type="Const" version="opset1">
-			<data element_type="i8" shape="344, 1, 1, 5, 5" offset="392220" size="8600" />
+		<layer id="734" name="Constant_314608" type="Const" version="opset1">
+			<data element_type="i8" shape="344, 1, 1, 5, 5" offset="393116" size="8600" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>344</dim>
@@ -10488,7 +11073,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="694" name="Convert_313964" type="Convert" version="opset1">
+		<layer id="735" name="Convert_314609" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10509,8 +11094,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="695" name="Constant_313965" type="Const" version="opset1">
-			<data element_type="f32" shape="344, 1, 1, 1, 1" offset="400820" size="1376" />
+		<layer id="736" name="Constant_314610" type="Const" version="opset1">
+			<data element_type="f32" shape="344, 1, 1, 1, 1" offset="401716" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>344</dim>
@@ -10521,7 +11106,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="696" name="blocks.10.depthwise/node_conv2d_40/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="737" name="blocks.10.depthwise/node_conv2d_42/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10549,7 +11134,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="697" name="blocks.10.depthwise/node_conv2d_40/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="738" name="blocks.10.depthwise/node_conv2d_42/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10575,8 +11160,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="698" name="Reshape_1284" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 344, 1, 1" offset="402196" size="1376" />
+		<layer id="739" name="Reshape_1318" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 344, 1, 1" offset="403092" size="1376" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10586,7 +11171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="699" name="blocks.10.depthwise/node_conv2d_40" type="Add" version="opset1">
+		<layer id="740" name="blocks.10.depthwise/node_conv2d_42" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10603,7 +11188,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_40">
+				<port id="2" precision="FP32" names="conv2d_42">
 					<dim>1</dim>
 					<dim>344</dim>
 					<dim>-1</dim>
@@ -10611,7 +11196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="700" name="Maximum_1286" type="Maximum" version="opset1">
+		<layer id="741" name="Maximum_1320" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10631,7 +11216,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="701" name="blocks.10/node_relu6_21" type="Minimum" version="opset1">
+		<layer id="742" name="blocks.10/node_relu6_21" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10651,31 +11236,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="702" name="blocks.10/node_relu6_21/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="743" name="blocks.10/node_relu6_21/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="703" name="blocks.10/node_relu6_21/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="744" name="blocks.10/node_relu6_21/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="704" name="blocks.10/node_relu6_21/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="745" name="blocks.10/node_relu6_21/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="705" name="blocks.10/node_relu6_21/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="746" name="blocks.10/node_relu6_21/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="706" name="blocks.10/node_relu6_21/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="747" name="blocks.10/node_relu6_21/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10698,8 +11283,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="707" name="Constant_313967" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 344, 1, 1" offset="403572" size="38528" />
+		<layer id="748" name="Constant_314612" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 344, 1, 1" offset="404468" size="38528" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -10709,7 +11294,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="708" name="Convert_313968" type="Convert" version="opset1">
+		<layer id="749" name="Convert_314613" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10728,8 +11313,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="709" name="Constant_313969" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="442100" size="448" />
+		<layer id="750" name="Constant_314614" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="442996" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10739,7 +11324,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="710" name="blocks.10.project/node_conv2d_41/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="751" name="blocks.10.project/node_conv2d_43/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10764,7 +11349,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="711" name="blocks.10.project/node_conv2d_41/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="752" name="blocks.10.project/node_conv2d_43/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10789,8 +11374,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="712" name="Reshape_1300" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="442548" size="448" />
+		<layer id="753" name="Reshape_1334" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="443444" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10800,7 +11385,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="713" name="blocks.10.project/node_conv2d_41" type="Add" version="opset1">
+		<layer id="754" name="blocks.10.project/node_conv2d_43" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10817,7 +11402,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_41">
+				<port id="2" precision="FP32" names="conv2d_43">
 					<dim>1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -10825,31 +11410,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="714" name="blocks.10.project/node_conv2d_41/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442996" size="4" />
+		<layer id="755" name="blocks.10.project/node_conv2d_43/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443892" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="715" name="blocks.10.project/node_conv2d_41/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443000" size="4" />
+		<layer id="756" name="blocks.10.project/node_conv2d_43/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443896" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="716" name="blocks.10.project/node_conv2d_41/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="442996" size="4" />
+		<layer id="757" name="blocks.10.project/node_conv2d_43/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443892" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="717" name="blocks.10.project/node_conv2d_41/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443000" size="4" />
+		<layer id="758" name="blocks.10.project/node_conv2d_43/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443896" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="718" name="blocks.10.project/node_conv2d_41/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="759" name="blocks.10.project/node_conv2d_43/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10872,7 +11457,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="719" name="blocks.10/node_add_327" type="Add" version="opset1">
+		<layer id="760" name="blocks.10/node_add_386" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10889,7 +11474,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_327">
+				<port id="2" precision="FP32" names="add_386">
 					<dim>1</dim>
 					<dim>112</dim>
 					<dim>-1</dim>
@@ -10897,31 +11482,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="720" name="blocks.10/node_add_327/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443004" size="4" />
+		<layer id="761" name="blocks.10/node_add_386/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443900" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="721" name="blocks.10/node_add_327/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443008" size="4" />
+		<layer id="762" name="blocks.10/node_add_386/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443904" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="722" name="blocks.10/node_add_327/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443004" size="4" />
+		<layer id="763" name="blocks.10/node_add_386/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443900" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="723" name="blocks.10/node_add_327/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="443008" size="4" />
+		<layer id="764" name="blocks.10/node_add_386/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="443904" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="724" name="blocks.10/node_add_327/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="765" name="blocks.10/node_add_386/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -10944,8 +11529,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="725" name="Constant_313971" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 112, 1, 1" offset="443012" size="7168" />
+		<layer id="766" name="Constant_314616" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 112, 1, 1" offset="443908" size="7168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -10955,7 +11540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="726" name="Convert_313972" type="Convert" version="opset1">
+		<layer id="767" name="Convert_314617" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10974,8 +11559,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="727" name="Constant_313973" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="450180" size="256" />
+		<layer id="768" name="Constant_314618" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="451076" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -10985,7 +11570,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="728" name="lateral.3.1/node_Conv_520/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="769" name="lateral.3.1/node_Conv_559/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11010,7 +11595,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="729" name="lateral.3.1/node_Conv_520/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="770" name="lateral.3.1/node_Conv_559/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11035,8 +11620,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="730" name="Reshape_1635" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="450436" size="256" />
+		<layer id="771" name="Reshape_1669" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="451332" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11046,7 +11631,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="731" name="lateral.3.1/node_Conv_520" type="Add" version="opset1">
+		<layer id="772" name="lateral.3.1/node_Conv_559" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11071,31 +11656,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="732" name="lateral.3.1/node_Conv_520/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450692" size="4" />
+		<layer id="773" name="lateral.3.1/node_Conv_559/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="733" name="lateral.3.1/node_Conv_520/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450696" size="4" />
+		<layer id="774" name="lateral.3.1/node_Conv_559/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="734" name="lateral.3.1/node_Conv_520/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450692" size="4" />
+		<layer id="775" name="lateral.3.1/node_Conv_559/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="735" name="lateral.3.1/node_Conv_520/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450696" size="4" />
+		<layer id="776" name="lateral.3.1/node_Conv_559/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="736" name="lateral.3.1/node_Conv_520/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="777" name="lateral.3.1/node_Conv_559/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11118,7 +11703,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="737" name="/node_avg_pool2d_1" type="AvgPool" version="opset1">
+		<layer id="778" name="/node_avg_pool2d_2" type="AvgPool" version="opset1">
 			<data kernel="4, 4" strides="4, 4" pads_begin="0, 0" pads_end="0, 0" exclude-pad="false" auto_pad="explicit" rounding_type="floor" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11129,7 +11714,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="avg_pool2d_1">
+				<port id="1" precision="FP32" names="avg_pool2d_2">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -11137,31 +11722,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="738" name="/node_avg_pool2d_1/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="779" name="/node_avg_pool2d_2/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="739" name="/node_avg_pool2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450700" size="4" />
+		<layer id="780" name="/node_avg_pool2d_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="740" name="/node_avg_pool2d_1/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="781" name="/node_avg_pool2d_2/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="741" name="/node_avg_pool2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="450700" size="4" />
+		<layer id="782" name="/node_avg_pool2d_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="451596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="742" name="/node_avg_pool2d_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="783" name="/node_avg_pool2d_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11184,8 +11769,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Constant_313975" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 16, 1, 1" offset="450704" size="1024" />
+		<layer id="784" name="Constant_314620" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 16, 1, 1" offset="451600" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11195,7 +11780,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Convert_313976" type="Convert" version="opset1">
+		<layer id="785" name="Convert_314621" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11214,8 +11799,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="745" name="Constant_313977" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="451728" size="256" />
+		<layer id="786" name="Constant_314622" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="452624" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11225,7 +11810,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="746" name="to_decoder.2/node_conv2d_60/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="787" name="to_decoder.2/node_conv2d_62/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11250,7 +11835,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="747" name="to_decoder.2/node_conv2d_60/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="788" name="to_decoder.2/node_conv2d_62/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11275,8 +11860,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="748" name="Reshape_1701" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="451984" size="256" />
+		<layer id="789" name="Reshape_1735" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="452880" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11286,7 +11871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="749" name="to_decoder.2/node_conv2d_60" type="Add" version="opset1">
+		<layer id="790" name="to_decoder.2/node_conv2d_62" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11303,7 +11888,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_60">
+				<port id="2" precision="FP32" names="conv2d_62">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -11311,31 +11896,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="750" name="to_decoder.2/node_conv2d_60/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452240" size="4" />
+		<layer id="791" name="to_decoder.2/node_conv2d_62/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="751" name="to_decoder.2/node_conv2d_60/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452244" size="4" />
+		<layer id="792" name="to_decoder.2/node_conv2d_62/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="752" name="to_decoder.2/node_conv2d_60/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452240" size="4" />
+		<layer id="793" name="to_decoder.2/node_conv2d_62/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="753" name="to_decoder.2/node_conv2d_60/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452244" size="4" />
+		<layer id="794" name="to_decoder.2/node_conv2d_62/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="754" name="to_decoder.2/node_conv2d_60/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="795" name="to_decoder.2/node_conv2d_62/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11358,7 +11943,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="755" name="/node_add_454" type="Add" version="opset1">
+		<layer id="796" name="/node_add_520" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11375,7 +11960,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_454">
+				<port id="2" precision="FP32" names="add_520">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -11383,31 +11968,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="756" name="/node_add_454/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452248" size="4" />
+		<layer id="797" name="/node_add_520/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="757" name="/node_add_454/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452252" size="4" />
+		<layer id="798" name="/node_add_520/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="758" name="/node_add_454/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452248" size="4" />
+		<layer id="799" name="/node_add_520/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="759" name="/node_add_454/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="452252" size="4" />
+		<layer id="800" name="/node_add_520/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="453148" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="760" name="/node_add_454/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="801" name="/node_add_520/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11430,8 +12015,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="761" name="Constant_313979" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 3, 3" offset="452256" size="13824" />
+		<layer id="802" name="Constant_314624" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 3, 3" offset="453152" size="13824" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -11441,7 +12026,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Convert_313980" type="Convert" version="opset1">
+		<layer id="803" name="Convert_314625" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11460,8 +12045,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="763" name="Constant_313981" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="466080" size="192" />
+		<layer id="804" name="Constant_314626" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="466976" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -11471,7 +12056,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="764" name="motion.2.1/node_Conv_508/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="805" name="motion.2.1/node_Conv_547/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11496,7 +12081,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="765" name="motion.2.1/node_Conv_508/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="806" name="motion.2.1/node_Conv_547/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11521,8 +12106,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="766" name="Reshape_630" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="466272" size="192" />
+		<layer id="807" name="Reshape_664" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="467168" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11532,7 +12117,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="767" name="motion.2.1/node_Conv_508" type="Add" version="opset1">
+		<layer id="808" name="motion.2.1/node_Conv_547" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11557,7 +12142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="768" name="/node_relu_4" type="ReLU" version="opset1">
+		<layer id="809" name="/node_relu_5" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11567,7 +12152,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_4">
+				<port id="1" precision="FP32" names="relu_5">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -11575,31 +12160,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="769" name="/node_relu_4/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="810" name="/node_relu_5/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="770" name="/node_relu_4/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="466464" size="4" />
+		<layer id="811" name="/node_relu_5/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="467360" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="771" name="/node_relu_4/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="812" name="/node_relu_5/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="772" name="/node_relu_4/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="466464" size="4" />
+		<layer id="813" name="/node_relu_5/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="467360" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="773" name="/node_relu_4/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="814" name="/node_relu_5/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11622,8 +12207,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="774" name="Constant_313983" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 1, 1" offset="466468" size="3072" />
+		<layer id="815" name="Constant_314628" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 1, 1" offset="467364" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11633,7 +12218,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Convert_313984" type="Convert" version="opset1">
+		<layer id="816" name="Convert_314629" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11652,8 +12237,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="776" name="Constant_313985" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="469540" size="256" />
+		<layer id="817" name="Constant_314630" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="470436" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11663,7 +12248,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="777" name="motion_to_decoder.2/node_Conv_525/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="818" name="motion_to_decoder.2/node_Conv_564/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11688,7 +12273,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="778" name="motion_to_decoder.2/node_Conv_525" type="Convolution" version="opset1">
+		<layer id="819" name="motion_to_decoder.2/node_Conv_564" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11705,7 +12290,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_61">
+				<port id="2" precision="FP32" names="conv2d_63">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -11713,31 +12298,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="779" name="motion_to_decoder.2/node_Conv_525/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469796" size="4" />
+		<layer id="820" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="780" name="motion_to_decoder.2/node_Conv_525/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469800" size="4" />
+		<layer id="821" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="781" name="motion_to_decoder.2/node_Conv_525/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469796" size="4" />
+		<layer id="822" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="782" name="motion_to_decoder.2/node_Conv_525/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469800" size="4" />
+		<layer id="823" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470696" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="783" name="motion_to_decoder.2/node_Conv_525/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="824" name="motion_to_decoder.2/node_Conv_564/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11760,7 +12345,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="784" name="/node_add_461" type="Add" version="opset1">
+		<layer id="825" name="/node_add_528" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11777,7 +12362,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_461">
+				<port id="2" precision="FP32" names="add_528">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -11785,31 +12370,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="785" name="/node_add_461/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469804" size="4" />
+		<layer id="826" name="/node_add_528/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="786" name="/node_add_461/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469808" size="4" />
+		<layer id="827" name="/node_add_528/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="787" name="/node_add_461/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469804" size="4" />
+		<layer id="828" name="/node_add_528/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="788" name="/node_add_461/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="469808" size="4" />
+		<layer id="829" name="/node_add_528/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="470704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="789" name="/node_add_461/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="830" name="/node_add_528/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11832,8 +12417,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="790" name="Constant_313987" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 112, 1, 1" offset="469812" size="21504" />
+		<layer id="831" name="Constant_314632" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 112, 1, 1" offset="470708" size="21504" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -11843,7 +12428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="791" name="Convert_313988" type="Convert" version="opset1">
+		<layer id="832" name="Convert_314633" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11862,8 +12447,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="792" name="Constant_313989" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="491316" size="768" />
+		<layer id="833" name="Constant_314634" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="492212" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -11873,7 +12458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="793" name="blocks.11.expand/node_conv2d_42/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="834" name="blocks.11.expand/node_conv2d_44/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11898,7 +12483,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="794" name="blocks.11.expand/node_conv2d_42/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="835" name="blocks.11.expand/node_conv2d_44/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11923,8 +12508,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="795" name="Reshape_1315" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="492084" size="768" />
+		<layer id="836" name="Reshape_1349" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="492980" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11934,7 +12519,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="796" name="blocks.11.expand/node_conv2d_42" type="Add" version="opset1">
+		<layer id="837" name="blocks.11.expand/node_conv2d_44" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -11951,7 +12536,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_42">
+				<port id="2" precision="FP32" names="conv2d_44">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -11959,7 +12544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="797" name="Maximum_1317" type="Maximum" version="opset1">
+		<layer id="838" name="Maximum_1351" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11979,7 +12564,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="798" name="blocks.11/node_relu6_22" type="Minimum" version="opset1">
+		<layer id="839" name="blocks.11/node_relu6_22" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11999,8 +12584,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="799" name="blocks.11/node_relu6_22/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="492852" size="768" />
+		<layer id="840" name="blocks.11/node_relu6_22/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="493748" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12010,8 +12595,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="800" name="blocks.11/node_relu6_22/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="493620" size="768" />
+		<layer id="841" name="blocks.11/node_relu6_22/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="494516" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12021,8 +12606,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="801" name="blocks.11/node_relu6_22/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="492852" size="768" />
+		<layer id="842" name="blocks.11/node_relu6_22/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="493748" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12032,8 +12617,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="802" name="blocks.11/node_relu6_22/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="493620" size="768" />
+		<layer id="843" name="blocks.11/node_relu6_22/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="494516" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12043,7 +12628,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="803" name="blocks.11/node_relu6_22/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="844" name="blocks.11/node_relu6_22/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12086,8 +12671,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Constant_313991" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="494388" size="4800" />
+		<layer id="845" name="Constant_314636" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 1, 1, 5, 5" offset="495284" size="4800" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -12098,7 +12683,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="805" name="Convert_313992" type="Convert" version="opset1">
+		<layer id="846" name="Convert_314637" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12119,8 +12704,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="806" name="Constant_313993" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="499188" size="768" />
+		<layer id="847" name="Constant_314638" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1, 1" offset="500084" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12131,7 +12716,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="807" name="blocks.11.depthwise/node_conv2d_43/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="848" name="blocks.11.depthwise/node_conv2d_45/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12159,7 +12744,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="808" name="blocks.11.depthwise/node_conv2d_43/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="849" name="blocks.11.depthwise/node_conv2d_45/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="2, 2" pads_begin="1, 1" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12185,8 +12770,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="809" name="Reshape_1377" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="499956" size="768" />
+		<layer id="850" name="Reshape_1411" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="500852" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12196,7 +12781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="810" name="blocks.11.depthwise/node_conv2d_43" type="Add" version="opset1">
+		<layer id="851" name="blocks.11.depthwise/node_conv2d_45" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12213,7 +12798,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_43">
+				<port id="2" precision="FP32" names="conv2d_45">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -12221,7 +12806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="811" name="Maximum_1379" type="Maximum" version="opset1">
+		<layer id="852" name="Maximum_1413" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12241,7 +12826,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="812" name="blocks.11/node_relu6_23" type="Minimum" version="opset1">
+		<layer id="853" name="blocks.11/node_relu6_23" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12261,31 +12846,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="813" name="blocks.11/node_relu6_23/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="854" name="blocks.11/node_relu6_23/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="814" name="blocks.11/node_relu6_23/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="855" name="blocks.11/node_relu6_23/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="815" name="blocks.11/node_relu6_23/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="856" name="blocks.11/node_relu6_23/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="816" name="blocks.11/node_relu6_23/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="857" name="blocks.11/node_relu6_23/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="817" name="blocks.11/node_relu6_23/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="858" name="blocks.11/node_relu6_23/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12308,8 +12893,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="818" name="Constant_313995" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 192, 1, 1" offset="500724" size="36864" />
+		<layer id="859" name="Constant_314640" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 192, 1, 1" offset="501620" size="36864" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -12319,7 +12904,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="819" name="Convert_313996" type="Convert" version="opset1">
+		<layer id="860" name="Convert_314641" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12338,8 +12923,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="820" name="Constant_313997" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="537588" size="768" />
+		<layer id="861" name="Constant_314642" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="538484" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12349,7 +12934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="821" name="blocks.11.project/node_conv2d_44/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="862" name="blocks.11.project/node_conv2d_46/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12374,7 +12959,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="822" name="blocks.11.project/node_conv2d_44/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="863" name="blocks.11.project/node_conv2d_46/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12399,8 +12984,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="823" name="Reshape_1393" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="538356" size="768" />
+		<layer id="864" name="Reshape_1427" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="539252" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12410,7 +12995,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="824" name="blocks.11.project/node_conv2d_44" type="Add" version="opset1">
+		<layer id="865" name="blocks.11.project/node_conv2d_46" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12427,7 +13012,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_44">
+				<port id="2" precision="FP32" names="conv2d_46">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -12435,31 +13020,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="825" name="blocks.11.project/node_conv2d_44/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="539124" size="4" />
+		<layer id="866" name="blocks.11.project/node_conv2d_46/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="540020" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="826" name="blocks.11.project/node_conv2d_44/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="539128" size="4" />
+		<layer id="867" name="blocks.11.project/node_conv2d_46/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="540024" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="827" name="blocks.11.project/node_conv2d_44/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="539124" size="4" />
+		<layer id="868" name="blocks.11.project/node_conv2d_46/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="540020" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="828" name="blocks.11.project/node_conv2d_44/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="539128" size="4" />
+		<layer id="869" name="blocks.11.project/node_conv2d_46/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="540024" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="829" name="blocks.11.project/node_conv2d_44/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="870" name="blocks.11.project/node_conv2d_46/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12482,8 +13067,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="830" name="Constant_313999" type="Const" version="opset1">
-			<data element_type="i8" shape="288, 192, 1, 1" offset="539132" size="55296" />
+		<layer id="871" name="Constant_314644" type="Const" version="opset1">
+			<data element_type="i8" shape="288, 192, 1, 1" offset="540028" size="55296" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>288</dim>
@@ -12493,7 +13078,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="831" name="Convert_314000" type="Convert" version="opset1">
+		<layer id="872" name="Convert_314645" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12512,8 +13097,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="832" name="Constant_314001" type="Const" version="opset1">
-			<data element_type="f32" shape="288, 1, 1, 1" offset="594428" size="1152" />
+		<layer id="873" name="Constant_314646" type="Const" version="opset1">
+			<data element_type="f32" shape="288, 1, 1, 1" offset="595324" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>288</dim>
@@ -12523,7 +13108,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="833" name="blocks.12.expand/node_conv2d_45/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="874" name="blocks.12.expand/node_conv2d_47/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12548,7 +13133,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="834" name="blocks.12.expand/node_conv2d_45/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="875" name="blocks.12.expand/node_conv2d_47/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12573,8 +13158,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="835" name="Reshape_1407" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="595580" size="1152" />
+		<layer id="876" name="Reshape_1441" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="596476" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12584,7 +13169,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="836" name="blocks.12.expand/node_conv2d_45" type="Add" version="opset1">
+		<layer id="877" name="blocks.12.expand/node_conv2d_47" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12601,7 +13186,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_45">
+				<port id="2" precision="FP32" names="conv2d_47">
 					<dim>1</dim>
 					<dim>288</dim>
 					<dim>-1</dim>
@@ -12609,7 +13194,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="837" name="Maximum_1409" type="Maximum" version="opset1">
+		<layer id="878" name="Maximum_1443" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12629,7 +13214,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="838" name="blocks.12/node_relu6_24" type="Minimum" version="opset1">
+		<layer id="879" name="blocks.12/node_relu6_24" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12649,8 +13234,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="839" name="blocks.12/node_relu6_24/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="596732" size="1152" />
+		<layer id="880" name="blocks.12/node_relu6_24/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="597628" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12660,8 +13245,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="840" name="blocks.12/node_relu6_24/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="597884" size="1152" />
+		<layer id="881" name="blocks.12/node_relu6_24/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="598780" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12671,8 +13256,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="841" name="blocks.12/node_relu6_24/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="596732" size="1152" />
+		<layer id="882" name="blocks.12/node_relu6_24/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="597628" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12682,8 +13267,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="842" name="blocks.12/node_relu6_24/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="597884" size="1152" />
+		<layer id="883" name="blocks.12/node_relu6_24/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="598780" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12693,7 +13278,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="843" name="blocks.12/node_relu6_24/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="884" name="blocks.12/node_relu6_24/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12736,8 +13321,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Constant_314003" type="Const" version="opset1">
-			<data element_type="i8" shape="288, 1, 1, 5, 5" offset="599036" size="7200" />
+		<layer id="885" name="Constant_314648" type="Const" version="opset1">
+			<data element_type="i8" shape="288, 1, 1, 5, 5" offset="599932" size="7200" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>288</dim>
@@ -12748,7 +13333,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="Convert_314004" type="Convert" version="opset1">
+		<layer id="886" name="Convert_314649" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12769,8 +13354,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="Constant_314005" type="Const" version="opset1">
-			<data element_type="f32" shape="288, 1, 1, 1, 1" offset="606236" size="1152" />
+		<layer id="887" name="Constant_314650" type="Const" version="opset1">
+			<data element_type="f32" shape="288, 1, 1, 1, 1" offset="607132" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>288</dim>
@@ -12781,7 +13366,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="847" name="blocks.12.depthwise/node_conv2d_46/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="888" name="blocks.12.depthwise/node_conv2d_48/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12809,7 +13394,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="848" name="blocks.12.depthwise/node_conv2d_46/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="889" name="blocks.12.depthwise/node_conv2d_48/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12835,8 +13420,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="849" name="Reshape_1469" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="607388" size="1152" />
+		<layer id="890" name="Reshape_1503" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 288, 1, 1" offset="608284" size="1152" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12846,7 +13431,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="850" name="blocks.12.depthwise/node_conv2d_46" type="Add" version="opset1">
+		<layer id="891" name="blocks.12.depthwise/node_conv2d_48" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12863,7 +13448,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_46">
+				<port id="2" precision="FP32" names="conv2d_48">
 					<dim>1</dim>
 					<dim>288</dim>
 					<dim>-1</dim>
@@ -12871,7 +13456,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="851" name="Maximum_1471" type="Maximum" version="opset1">
+		<layer id="892" name="Maximum_1505" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12891,7 +13476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="852" name="blocks.12/node_relu6_25" type="Minimum" version="opset1">
+		<layer id="893" name="blocks.12/node_relu6_25" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12911,31 +13496,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="853" name="blocks.12/node_relu6_25/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="894" name="blocks.12/node_relu6_25/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="854" name="blocks.12/node_relu6_25/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="895" name="blocks.12/node_relu6_25/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="855" name="blocks.12/node_relu6_25/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="896" name="blocks.12/node_relu6_25/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="856" name="blocks.12/node_relu6_25/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="897" name="blocks.12/node_relu6_25/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="857" name="blocks.12/node_relu6_25/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="898" name="blocks.12/node_relu6_25/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12958,8 +13543,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="858" name="Constant_314007" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 288, 1, 1" offset="608540" size="55296" />
+		<layer id="899" name="Constant_314652" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 288, 1, 1" offset="609436" size="55296" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -12969,7 +13554,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Convert_314008" type="Convert" version="opset1">
+		<layer id="900" name="Convert_314653" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12988,8 +13573,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="Constant_314009" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="663836" size="768" />
+		<layer id="901" name="Constant_314654" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="664732" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12999,7 +13584,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="861" name="blocks.12.project/node_conv2d_47/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="902" name="blocks.12.project/node_conv2d_49/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13024,7 +13609,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="862" name="blocks.12.project/node_conv2d_47/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="903" name="blocks.12.project/node_conv2d_49/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13049,8 +13634,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="863" name="Reshape_1485" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="664604" size="768" />
+		<layer id="904" name="Reshape_1519" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="665500" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13060,7 +13645,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="864" name="blocks.12.project/node_conv2d_47" type="Add" version="opset1">
+		<layer id="905" name="blocks.12.project/node_conv2d_49" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13077,7 +13662,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_47">
+				<port id="2" precision="FP32" names="conv2d_49">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -13085,31 +13670,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="865" name="blocks.12.project/node_conv2d_47/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665372" size="4" />
+		<layer id="906" name="blocks.12.project/node_conv2d_49/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="866" name="blocks.12.project/node_conv2d_47/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665376" size="4" />
+		<layer id="907" name="blocks.12.project/node_conv2d_49/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="867" name="blocks.12.project/node_conv2d_47/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665372" size="4" />
+		<layer id="908" name="blocks.12.project/node_conv2d_49/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="868" name="blocks.12.project/node_conv2d_47/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665376" size="4" />
+		<layer id="909" name="blocks.12.project/node_conv2d_49/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="869" name="blocks.12.project/node_conv2d_47/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="910" name="blocks.12.project/node_conv2d_49/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13132,7 +13717,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="870" name="blocks.12/node_add_364" type="Add" version="opset1">
+		<layer id="911" name="blocks.12/node_add_423" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13149,7 +13734,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_364">
+				<port id="2" precision="FP32" names="add_423">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -13157,31 +13742,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="871" name="blocks.12/node_add_364/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665380" size="4" />
+		<layer id="912" name="blocks.12/node_add_423/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="872" name="blocks.12/node_add_364/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665384" size="4" />
+		<layer id="913" name="blocks.12/node_add_423/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="873" name="blocks.12/node_add_364/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665380" size="4" />
+		<layer id="914" name="blocks.12/node_add_423/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="874" name="blocks.12/node_add_364/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="665384" size="4" />
+		<layer id="915" name="blocks.12/node_add_423/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="666280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="875" name="blocks.12/node_add_364/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="916" name="blocks.12/node_add_423/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13204,8 +13789,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="876" name="Constant_314011" type="Const" version="opset1">
-			<data element_type="i8" shape="176, 192, 1, 1" offset="665388" size="33792" />
+		<layer id="917" name="Constant_314656" type="Const" version="opset1">
+			<data element_type="i8" shape="176, 192, 1, 1" offset="666284" size="33792" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>176</dim>
@@ -13215,7 +13800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="877" name="Convert_314012" type="Convert" version="opset1">
+		<layer id="918" name="Convert_314657" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13234,8 +13819,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="878" name="Constant_314013" type="Const" version="opset1">
-			<data element_type="f32" shape="176, 1, 1, 1" offset="699180" size="704" />
+		<layer id="919" name="Constant_314658" type="Const" version="opset1">
+			<data element_type="f32" shape="176, 1, 1, 1" offset="700076" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>176</dim>
@@ -13245,7 +13830,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="879" name="blocks.13.expand/node_conv2d_48/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="920" name="blocks.13.expand/node_conv2d_50/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13270,7 +13855,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="880" name="blocks.13.expand/node_conv2d_48/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="921" name="blocks.13.expand/node_conv2d_50/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13295,8 +13880,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="881" name="Reshape_1500" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="699884" size="704" />
+		<layer id="922" name="Reshape_1534" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="700780" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13306,7 +13891,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="882" name="blocks.13.expand/node_conv2d_48" type="Add" version="opset1">
+		<layer id="923" name="blocks.13.expand/node_conv2d_50" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13323,7 +13908,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_48">
+				<port id="2" precision="FP32" names="conv2d_50">
 					<dim>1</dim>
 					<dim>176</dim>
 					<dim>-1</dim>
@@ -13331,7 +13916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="883" name="Maximum_1502" type="Maximum" version="opset1">
+		<layer id="924" name="Maximum_1536" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13351,7 +13936,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="884" name="blocks.13/node_relu6_26" type="Minimum" version="opset1">
+		<layer id="925" name="blocks.13/node_relu6_26" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13371,8 +13956,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="885" name="blocks.13/node_relu6_26/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="700588" size="704" />
+		<layer id="926" name="blocks.13/node_relu6_26/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="701484" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13382,8 +13967,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="886" name="blocks.13/node_relu6_26/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="701292" size="704" />
+		<layer id="927" name="blocks.13/node_relu6_26/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="702188" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13393,8 +13978,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="887" name="blocks.13/node_relu6_26/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="700588" size="704" />
+		<layer id="928" name="blocks.13/node_relu6_26/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="701484" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13404,8 +13989,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="888" name="blocks.13/node_relu6_26/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="701292" size="704" />
+		<layer id="929" name="blocks.13/node_relu6_26/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="702188" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13415,7 +14000,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="889" name="blocks.13/node_relu6_26/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="930" name="blocks.13/node_relu6_26/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13458,8 +14043,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="890" name="Constant_314015" type="Const" version="opset1">
-			<data element_type="i8" shape="176, 1, 1, 5, 5" offset="701996" size="4400" />
+		<layer id="931" name="Constant_314660" type="Const" version="opset1">
+			<data element_type="i8" shape="176, 1, 1, 5, 5" offset="702892" size="4400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>176</dim>
@@ -13470,7 +14055,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="891" name="Convert_314016" type="Convert" version="opset1">
+		<layer id="932" name="Convert_314661" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13491,8 +14076,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="892" name="Constant_314017" type="Const" version="opset1">
-			<data element_type="f32" shape="176, 1, 1, 1, 1" offset="706396" size="704" />
+		<layer id="933" name="Constant_314662" type="Const" version="opset1">
+			<data element_type="f32" shape="176, 1, 1, 1, 1" offset="707292" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>176</dim>
@@ -13503,7 +14088,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="893" name="blocks.13.depthwise/node_conv2d_49/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="934" name="blocks.13.depthwise/node_conv2d_51/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13531,7 +14116,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="894" name="blocks.13.depthwise/node_conv2d_49/WithoutBiases" type="GroupConvolution" version="opset1">
+		<layer id="935" name="blocks.13.depthwise/node_conv2d_51/WithoutBiases" type="GroupConvolution" version="opset1">
 			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13557,8 +14142,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="895" name="Reshape_1562" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 176, 1, 1" offset="707100" size="704" />
+		<layer id="936" name="Reshape_1596" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 176, 1, 1" offset="707996" size="704" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13568,7 +14153,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="896" name="blocks.13.depthwise/node_conv2d_49" type="Add" version="opset1">
+		<layer id="937" name="blocks.13.depthwise/node_conv2d_51" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13585,7 +14170,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_49">
+				<port id="2" precision="FP32" names="conv2d_51">
 					<dim>1</dim>
 					<dim>176</dim>
 					<dim>-1</dim>
@@ -13593,7 +14178,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="897" name="Maximum_1564" type="Maximum" version="opset1">
+		<layer id="938" name="Maximum_1598" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13613,7 +14198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="898" name="blocks.13/node_relu6_27" type="Minimum" version="opset1">
+		<layer id="939" name="blocks.13/node_relu6_27" type="Minimum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13633,31 +14218,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="899" name="blocks.13/node_relu6_27/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="940" name="blocks.13/node_relu6_27/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="900" name="blocks.13/node_relu6_27/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="941" name="blocks.13/node_relu6_27/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="901" name="blocks.13/node_relu6_27/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="942" name="blocks.13/node_relu6_27/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="902" name="blocks.13/node_relu6_27/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="943" name="blocks.13/node_relu6_27/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="0" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="903" name="blocks.13/node_relu6_27/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="944" name="blocks.13/node_relu6_27/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13680,8 +14265,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="904" name="Constant_314019" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 176, 1, 1" offset="707804" size="33792" />
+		<layer id="945" name="Constant_314664" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 176, 1, 1" offset="708700" size="33792" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -13691,7 +14276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="905" name="Convert_314020" type="Convert" version="opset1">
+		<layer id="946" name="Convert_314665" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13710,8 +14295,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="906" name="Constant_314021" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="741596" size="768" />
+		<layer id="947" name="Constant_314666" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="742492" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -13721,7 +14306,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="907" name="blocks.13.project/node_conv2d_50/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="948" name="blocks.13.project/node_conv2d_52/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13746,7 +14331,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="908" name="blocks.13.project/node_conv2d_50/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="949" name="blocks.13.project/node_conv2d_52/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13771,8 +14356,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="909" name="Reshape_1578" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="742364" size="768" />
+		<layer id="950" name="Reshape_1612" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="743260" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13782,7 +14367,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="910" name="blocks.13.project/node_conv2d_50" type="Add" version="opset1">
+		<layer id="951" name="blocks.13.project/node_conv2d_52" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13799,7 +14384,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_50">
+				<port id="2" precision="FP32" names="conv2d_52">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -13807,31 +14392,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="911" name="blocks.13.project/node_conv2d_50/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743132" size="4" />
+		<layer id="952" name="blocks.13.project/node_conv2d_52/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="912" name="blocks.13.project/node_conv2d_50/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743136" size="4" />
+		<layer id="953" name="blocks.13.project/node_conv2d_52/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="913" name="blocks.13.project/node_conv2d_50/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743132" size="4" />
+		<layer id="954" name="blocks.13.project/node_conv2d_52/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744028" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="914" name="blocks.13.project/node_conv2d_50/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743136" size="4" />
+		<layer id="955" name="blocks.13.project/node_conv2d_52/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744032" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="915" name="blocks.13.project/node_conv2d_50/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="956" name="blocks.13.project/node_conv2d_52/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13854,7 +14439,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="916" name="blocks.13/node_add_383" type="Add" version="opset1">
+		<layer id="957" name="blocks.13/node_add_442" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13871,7 +14456,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_383">
+				<port id="2" precision="FP32" names="add_442">
 					<dim>1</dim>
 					<dim>192</dim>
 					<dim>-1</dim>
@@ -13879,31 +14464,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="917" name="blocks.13/node_add_383/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743140" size="4" />
+		<layer id="958" name="blocks.13/node_add_442/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="918" name="blocks.13/node_add_383/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743144" size="4" />
+		<layer id="959" name="blocks.13/node_add_442/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="919" name="blocks.13/node_add_383/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743140" size="4" />
+		<layer id="960" name="blocks.13/node_add_442/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="920" name="blocks.13/node_add_383/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="743144" size="4" />
+		<layer id="961" name="blocks.13/node_add_442/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="744040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="921" name="blocks.13/node_add_383/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="962" name="blocks.13/node_add_442/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13926,8 +14511,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="922" name="Constant_314023" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 192, 1, 1" offset="743148" size="18432" />
+		<layer id="963" name="Constant_314668" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 192, 1, 1" offset="744044" size="18432" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -13937,7 +14522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="923" name="Convert_314024" type="Convert" version="opset1">
+		<layer id="964" name="Convert_314669" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13956,8 +14541,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Constant_314025" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="761580" size="384" />
+		<layer id="965" name="Constant_314670" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="762476" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -13967,7 +14552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="925" name="lateral.4.1/node_Conv_522/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="966" name="lateral.4.1/node_Conv_561/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13992,7 +14577,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="926" name="lateral.4.1/node_Conv_522/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="967" name="lateral.4.1/node_Conv_561/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14017,8 +14602,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="927" name="Reshape_1649" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="761964" size="384" />
+		<layer id="968" name="Reshape_1683" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="762860" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14028,7 +14613,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="928" name="lateral.4.1/node_Conv_522" type="Add" version="opset1">
+		<layer id="969" name="lateral.4.1/node_Conv_561" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14053,31 +14638,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="929" name="lateral.4.1/node_Conv_522/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762348" size="4" />
+		<layer id="970" name="lateral.4.1/node_Conv_561/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="930" name="lateral.4.1/node_Conv_522/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762352" size="4" />
+		<layer id="971" name="lateral.4.1/node_Conv_561/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="931" name="lateral.4.1/node_Conv_522/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762348" size="4" />
+		<layer id="972" name="lateral.4.1/node_Conv_561/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="932" name="lateral.4.1/node_Conv_522/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762352" size="4" />
+		<layer id="973" name="lateral.4.1/node_Conv_561/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="933" name="lateral.4.1/node_Conv_522/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="974" name="lateral.4.1/node_Conv_561/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14100,7 +14685,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="934" name="/node_avg_pool2d_2" type="AvgPool" version="opset1">
+		<layer id="975" name="/node_avg_pool2d_3" type="AvgPool" version="opset1">
 			<data kernel="8, 8" strides="8, 8" pads_begin="0, 0" pads_end="0, 0" exclude-pad="false" auto_pad="explicit" rounding_type="floor" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14111,7 +14696,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="avg_pool2d_2">
+				<port id="1" precision="FP32" names="avg_pool2d_3">
 					<dim>1</dim>
 					<dim>16</dim>
 					<dim>-1</dim>
@@ -14119,31 +14704,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="935" name="/node_avg_pool2d_2/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="976" name="/node_avg_pool2d_3/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="936" name="/node_avg_pool2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762356" size="4" />
+		<layer id="977" name="/node_avg_pool2d_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="937" name="/node_avg_pool2d_2/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="978" name="/node_avg_pool2d_3/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="938" name="/node_avg_pool2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="762356" size="4" />
+		<layer id="979" name="/node_avg_pool2d_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="763252" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="939" name="/node_avg_pool2d_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="980" name="/node_avg_pool2d_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14166,8 +14751,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="940" name="Constant_314027" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 16, 1, 1" offset="762360" size="1536" />
+		<layer id="981" name="Constant_314672" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 16, 1, 1" offset="763256" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14177,7 +14762,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="941" name="Convert_314028" type="Convert" version="opset1">
+		<layer id="982" name="Convert_314673" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14196,8 +14781,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="942" name="Constant_314029" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="763896" size="384" />
+		<layer id="983" name="Constant_314674" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="764792" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14207,7 +14792,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="943" name="to_decoder.3/node_conv2d_62/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="984" name="to_decoder.3/node_conv2d_64/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14232,7 +14817,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="944" name="to_decoder.3/node_conv2d_62/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="985" name="to_decoder.3/node_conv2d_64/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14257,8 +14842,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="945" name="Reshape_1720" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="764280" size="384" />
+		<layer id="986" name="Reshape_1754" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="765176" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14268,7 +14853,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="946" name="to_decoder.3/node_conv2d_62" type="Add" version="opset1">
+		<layer id="987" name="to_decoder.3/node_conv2d_64" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14285,7 +14870,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_62">
+				<port id="2" precision="FP32" names="conv2d_64">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14293,31 +14878,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="947" name="to_decoder.3/node_conv2d_62/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764664" size="4" />
+		<layer id="988" name="to_decoder.3/node_conv2d_64/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="948" name="to_decoder.3/node_conv2d_62/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764668" size="4" />
+		<layer id="989" name="to_decoder.3/node_conv2d_64/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="949" name="to_decoder.3/node_conv2d_62/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764664" size="4" />
+		<layer id="990" name="to_decoder.3/node_conv2d_64/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="950" name="to_decoder.3/node_conv2d_62/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764668" size="4" />
+		<layer id="991" name="to_decoder.3/node_conv2d_64/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="951" name="to_decoder.3/node_conv2d_62/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="992" name="to_decoder.3/node_conv2d_64/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14340,7 +14925,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="952" name="/node_add_471" type="Add" version="opset1">
+		<layer id="993" name="/node_add_540" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14357,7 +14942,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_471">
+				<port id="2" precision="FP32" names="add_540">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14365,31 +14950,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="953" name="/node_add_471/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764672" size="4" />
+		<layer id="994" name="/node_add_540/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="954" name="/node_add_471/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764676" size="4" />
+		<layer id="995" name="/node_add_540/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="955" name="/node_add_471/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764672" size="4" />
+		<layer id="996" name="/node_add_540/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="956" name="/node_add_471/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="764676" size="4" />
+		<layer id="997" name="/node_add_540/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="765572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="957" name="/node_add_471/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="998" name="/node_add_540/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14412,8 +14997,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="958" name="Constant_314031" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 3, 3" offset="764680" size="27648" />
+		<layer id="999" name="Constant_314676" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 3, 3" offset="765576" size="27648" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -14423,7 +15008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="959" name="Convert_314032" type="Convert" version="opset1">
+		<layer id="1000" name="Convert_314677" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14442,8 +15027,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="960" name="Constant_314033" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="792328" size="256" />
+		<layer id="1001" name="Constant_314678" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="793224" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -14453,7 +15038,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="961" name="motion.3.1/node_Conv_510/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1002" name="motion.3.1/node_Conv_549/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14478,7 +15063,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="962" name="motion.3.1/node_Conv_510/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1003" name="motion.3.1/node_Conv_549/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14503,8 +15088,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="963" name="Reshape_645" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="792584" size="256" />
+		<layer id="1004" name="Reshape_679" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="793480" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14514,7 +15099,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="964" name="motion.3.1/node_Conv_510" type="Add" version="opset1">
+		<layer id="1005" name="motion.3.1/node_Conv_549" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14539,7 +15124,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="965" name="/node_relu_5" type="ReLU" version="opset1">
+		<layer id="1006" name="/node_relu_6" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14549,7 +15134,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_5">
+				<port id="1" precision="FP32" names="relu_6">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -14557,31 +15142,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="966" name="/node_relu_5/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1007" name="/node_relu_6/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="967" name="/node_relu_5/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="792840" size="4" />
+		<layer id="1008" name="/node_relu_6/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="793736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="968" name="/node_relu_5/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1009" name="/node_relu_6/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="969" name="/node_relu_5/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="792840" size="4" />
+		<layer id="1010" name="/node_relu_6/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="793736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="970" name="/node_relu_5/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1011" name="/node_relu_6/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14604,8 +15189,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="971" name="Constant_314035" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 64, 1, 1" offset="792844" size="6144" />
+		<layer id="1012" name="Constant_314680" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 64, 1, 1" offset="793740" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14615,7 +15200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="972" name="Convert_314036" type="Convert" version="opset1">
+		<layer id="1013" name="Convert_314681" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14634,8 +15219,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="973" name="Constant_314037" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="798988" size="384" />
+		<layer id="1014" name="Constant_314682" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="799884" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14645,7 +15230,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="974" name="motion_to_decoder.3/node_Conv_526/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1015" name="motion_to_decoder.3/node_Conv_565/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14670,7 +15255,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="975" name="motion_to_decoder.3/node_Conv_526" type="Convolution" version="opset1">
+		<layer id="1016" name="motion_to_decoder.3/node_Conv_565" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14687,7 +15272,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_63">
+				<port id="2" precision="FP32" names="conv2d_65">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14695,31 +15280,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="976" name="motion_to_decoder.3/node_Conv_526/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799372" size="4" />
+		<layer id="1017" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="977" name="motion_to_decoder.3/node_Conv_526/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799376" size="4" />
+		<layer id="1018" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="978" name="motion_to_decoder.3/node_Conv_526/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799372" size="4" />
+		<layer id="1019" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="979" name="motion_to_decoder.3/node_Conv_526/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799376" size="4" />
+		<layer id="1020" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="980" name="motion_to_decoder.3/node_Conv_526/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1021" name="motion_to_decoder.3/node_Conv_565/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14742,7 +15327,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="981" name="/node_add_478" type="Add" version="opset1">
+		<layer id="1022" name="/node_add_548" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14759,7 +15344,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_478">
+				<port id="2" precision="FP32" names="add_548">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14767,7 +15352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="982" name="/node_relu_6" type="ReLU" version="opset1">
+		<layer id="1023" name="/node_relu_7" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14777,7 +15362,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_6">
+				<port id="1" precision="FP32" names="relu_7">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14785,31 +15370,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="983" name="/node_relu_6/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1024" name="/node_relu_7/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="984" name="/node_relu_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799380" size="4" />
+		<layer id="1025" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="985" name="/node_relu_6/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1026" name="/node_relu_7/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="986" name="/node_relu_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="799380" size="4" />
+		<layer id="1027" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="800276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="987" name="/node_relu_6/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1028" name="/node_relu_7/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14832,8 +15417,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="988" name="Constant_314039" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 96, 3, 3" offset="799384" size="82944" />
+		<layer id="1029" name="Constant_314684" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 96, 3, 3" offset="800280" size="82944" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14843,7 +15428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="989" name="Convert_314040" type="Convert" version="opset1">
+		<layer id="1030" name="Convert_314685" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14862,8 +15447,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="990" name="Constant_314041" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="882328" size="384" />
+		<layer id="1031" name="Constant_314686" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="883224" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14873,7 +15458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="991" name="mix.4.1/node_Conv_528/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1032" name="mix.4.1/node_Conv_567/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14898,7 +15483,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="992" name="mix.4.1/node_Conv_528/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1033" name="mix.4.1/node_Conv_567/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14923,8 +15508,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="993" name="Reshape_1739" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="882712" size="384" />
+		<layer id="1034" name="Reshape_1773" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="883608" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14934,7 +15519,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="994" name="mix.4.1/node_Conv_528" type="Add" version="opset1">
+		<layer id="1035" name="mix.4.1/node_Conv_567" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14959,7 +15544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="995" name="/node_relu_7" type="ReLU" version="opset1">
+		<layer id="1036" name="/node_relu_8" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14969,7 +15554,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_7">
+				<port id="1" precision="FP32" names="relu_8">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14977,31 +15562,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="996" name="/node_relu_7/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1037" name="/node_relu_8/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="997" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="883096" size="4" />
+		<layer id="1038" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="883992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="998" name="/node_relu_7/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1039" name="/node_relu_8/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="999" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="883096" size="4" />
+		<layer id="1040" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="883992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1000" name="/node_relu_7/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1041" name="/node_relu_8/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15024,8 +15609,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1001" name="Constant_314043" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 96, 1, 1" offset="883100" size="6144" />
+		<layer id="1042" name="Constant_314688" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 96, 1, 1" offset="883996" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15035,7 +15620,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1002" name="Convert_314044" type="Convert" version="opset1">
+		<layer id="1043" name="Convert_314689" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15054,8 +15639,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1003" name="Constant_314045" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="889244" size="256" />
+		<layer id="1044" name="Constant_314690" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="890140" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15065,7 +15650,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1004" name="narrow.3.1/node_Conv_530/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1045" name="narrow.3.1/node_Conv_569/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15090,7 +15675,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1005" name="narrow.3.1/node_Conv_530/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1046" name="narrow.3.1/node_Conv_569/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15115,8 +15700,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1006" name="Reshape_1754" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="889500" size="256" />
+		<layer id="1047" name="Reshape_1788" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="890396" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15126,7 +15711,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1007" name="narrow.3.1/node_Conv_530" type="Add" version="opset1">
+		<layer id="1048" name="narrow.3.1/node_Conv_569" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15151,31 +15736,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1008" name="narrow.3.1/node_Conv_530/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889756" size="4" />
+		<layer id="1049" name="narrow.3.1/node_Conv_569/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1009" name="narrow.3.1/node_Conv_530/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889760" size="4" />
+		<layer id="1050" name="narrow.3.1/node_Conv_569/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1010" name="narrow.3.1/node_Conv_530/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889756" size="4" />
+		<layer id="1051" name="narrow.3.1/node_Conv_569/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1011" name="narrow.3.1/node_Conv_530/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889760" size="4" />
+		<layer id="1052" name="narrow.3.1/node_Conv_569/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1012" name="narrow.3.1/node_Conv_530/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1053" name="narrow.3.1/node_Conv_569/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15198,15 +15783,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1013" name="val_288" type="Const" version="opset1">
-			<data element_type="f32" shape="4" offset="889764" size="16" />
+		<layer id="1054" name="val_305" type="Const" version="opset1">
+			<data element_type="f32" shape="4" offset="890660" size="16" />
 			<output>
-				<port id="0" precision="FP32" names="val_288">
+				<port id="0" precision="FP32" names="val_305">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1014" name="/node_upsample_bilinear2d" type="Interpolate" version="opset11">
+		<layer id="1055" name="/node_upsample_bilinear2d" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15228,31 +15813,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1015" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889780" size="4" />
+		<layer id="1056" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1016" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889784" size="4" />
+		<layer id="1057" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1017" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889780" size="4" />
+		<layer id="1058" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1018" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889784" size="4" />
+		<layer id="1059" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1019" name="/node_upsample_bilinear2d/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1060" name="/node_upsample_bilinear2d/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15275,7 +15860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1020" name="/node_add_503" type="Add" version="opset1">
+		<layer id="1061" name="/node_add_573" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15292,7 +15877,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_503">
+				<port id="2" precision="FP32" names="add_573">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -15300,31 +15885,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1021" name="/node_add_516/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889788" size="4" />
+		<layer id="1062" name="/node_add_586/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1022" name="/node_add_516/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889792" size="4" />
+		<layer id="1063" name="/node_add_586/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1023" name="/node_add_516/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889788" size="4" />
+		<layer id="1064" name="/node_add_586/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1024" name="/node_add_516/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889792" size="4" />
+		<layer id="1065" name="/node_add_586/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1025" name="/node_add_516/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1066" name="/node_add_586/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15347,7 +15932,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1026" name="/node_relu_8" type="ReLU" version="opset1">
+		<layer id="1067" name="/node_relu_9" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15357,7 +15942,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_8">
+				<port id="1" precision="FP32" names="relu_9">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -15365,31 +15950,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1027" name="/node_relu_8/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1068" name="/node_relu_9/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1028" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889796" size="4" />
+		<layer id="1069" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1029" name="/node_relu_8/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1070" name="/node_relu_9/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1030" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="889796" size="4" />
+		<layer id="1071" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="890688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1031" name="/node_relu_8/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1072" name="/node_relu_9/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15412,8 +15997,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="Constant_314047" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 64, 3, 3" offset="889800" size="36864" />
+		<layer id="1073" name="Constant_314692" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 64, 3, 3" offset="890692" size="36864" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15423,7 +16008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1033" name="Convert_314048" type="Convert" version="opset1">
+		<layer id="1074" name="Convert_314693" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15442,8 +16027,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Constant_314049" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="926664" size="256" />
+		<layer id="1075" name="Constant_314694" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="927556" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15453,7 +16038,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1035" name="mix.3.1/node_Conv_532/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1076" name="mix.3.1/node_Conv_571/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15478,7 +16063,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1036" name="mix.3.1/node_Conv_532/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1077" name="mix.3.1/node_Conv_571/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15503,8 +16088,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1037" name="Reshape_1773" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="926920" size="256" />
+		<layer id="1078" name="Reshape_1807" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="927812" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15514,7 +16099,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1038" name="mix.3.1/node_Conv_532" type="Add" version="opset1">
+		<layer id="1079" name="mix.3.1/node_Conv_571" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15539,31 +16124,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1039" name="mix.3.1/node_Conv_532/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927176" size="4" />
+		<layer id="1080" name="mix.3.1/node_Conv_571/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1040" name="mix.3.1/node_Conv_532/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927180" size="4" />
+		<layer id="1081" name="mix.3.1/node_Conv_571/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1041" name="mix.3.1/node_Conv_532/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927176" size="4" />
+		<layer id="1082" name="mix.3.1/node_Conv_571/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1042" name="mix.3.1/node_Conv_532/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927180" size="4" />
+		<layer id="1083" name="mix.3.1/node_Conv_571/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1043" name="mix.3.1/node_Conv_532/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1084" name="mix.3.1/node_Conv_571/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15586,7 +16171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1044" name="/node_add_516" type="Add" version="opset1">
+		<layer id="1085" name="/node_add_586" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15603,7 +16188,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_516">
+				<port id="2" precision="FP32" names="add_586">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -15611,7 +16196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1045" name="/node_relu_9" type="ReLU" version="opset1">
+		<layer id="1086" name="/node_relu_10" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15621,7 +16206,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_9">
+				<port id="1" precision="FP32" names="relu_10">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -15629,31 +16214,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1046" name="/node_relu_9/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1087" name="/node_relu_10/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1047" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927184" size="4" />
+		<layer id="1088" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1048" name="/node_relu_9/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1089" name="/node_relu_10/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1049" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="927184" size="4" />
+		<layer id="1090" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="928076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1050" name="/node_relu_9/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1091" name="/node_relu_10/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15676,8 +16261,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Constant_314051" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 64, 1, 1" offset="927188" size="3072" />
+		<layer id="1092" name="Constant_314696" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 64, 1, 1" offset="928080" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -15687,7 +16272,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Convert_314052" type="Convert" version="opset1">
+		<layer id="1093" name="Convert_314697" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15706,8 +16291,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1053" name="Constant_314053" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="930260" size="192" />
+		<layer id="1094" name="Constant_314698" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="931152" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -15717,7 +16302,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1054" name="narrow.2.1/node_Conv_534/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1095" name="narrow.2.1/node_Conv_573/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15742,7 +16327,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1055" name="narrow.2.1/node_Conv_534/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1096" name="narrow.2.1/node_Conv_573/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15767,8 +16352,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1056" name="Reshape_1789" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="930452" size="192" />
+		<layer id="1097" name="Reshape_1823" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="931344" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15778,7 +16363,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1057" name="narrow.2.1/node_Conv_534" type="Add" version="opset1">
+		<layer id="1098" name="narrow.2.1/node_Conv_573" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15803,31 +16388,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1058" name="narrow.2.1/node_Conv_534/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930644" size="4" />
+		<layer id="1099" name="narrow.2.1/node_Conv_573/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931536" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1059" name="narrow.2.1/node_Conv_534/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930648" size="4" />
+		<layer id="1100" name="narrow.2.1/node_Conv_573/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931540" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1060" name="narrow.2.1/node_Conv_534/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930644" size="4" />
+		<layer id="1101" name="narrow.2.1/node_Conv_573/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931536" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1061" name="narrow.2.1/node_Conv_534/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930648" size="4" />
+		<layer id="1102" name="narrow.2.1/node_Conv_573/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931540" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1062" name="narrow.2.1/node_Conv_534/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1103" name="narrow.2.1/node_Conv_573/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15850,7 +16435,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1063" name="/node_upsample_bilinear2d_1" type="Interpolate" version="opset11">
+		<layer id="1104" name="/node_upsample_bilinear2d_1" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15872,31 +16457,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1064" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930652" size="4" />
+		<layer id="1105" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1065" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930656" size="4" />
+		<layer id="1106" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1066" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930652" size="4" />
+		<layer id="1107" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931544" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1067" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930656" size="4" />
+		<layer id="1108" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931548" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1068" name="/node_upsample_bilinear2d_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1109" name="/node_upsample_bilinear2d_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15919,7 +16504,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1069" name="/node_add_532" type="Add" version="opset1">
+		<layer id="1110" name="/node_add_602" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15936,7 +16521,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_532">
+				<port id="2" precision="FP32" names="add_602">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -15944,31 +16529,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1070" name="/node_add_545/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930660" size="4" />
+		<layer id="1111" name="/node_add_615/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1071" name="/node_add_545/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930664" size="4" />
+		<layer id="1112" name="/node_add_615/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1072" name="/node_add_545/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930660" size="4" />
+		<layer id="1113" name="/node_add_615/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931552" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1073" name="/node_add_545/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930664" size="4" />
+		<layer id="1114" name="/node_add_615/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1074" name="/node_add_545/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1115" name="/node_add_615/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15991,7 +16576,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1075" name="/node_relu_10" type="ReLU" version="opset1">
+		<layer id="1116" name="/node_relu_11" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16001,7 +16586,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_10">
+				<port id="1" precision="FP32" names="relu_11">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -16009,31 +16594,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1076" name="/node_relu_10/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1117" name="/node_relu_11/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1077" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930668" size="4" />
+		<layer id="1118" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1078" name="/node_relu_10/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1119" name="/node_relu_11/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1079" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="930668" size="4" />
+		<layer id="1120" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="931556" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1080" name="/node_relu_10/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1121" name="/node_relu_11/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16056,8 +16641,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1081" name="Constant_314055" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 48, 3, 3" offset="930672" size="20736" />
+		<layer id="1122" name="Constant_314700" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 48, 3, 3" offset="931560" size="20736" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16067,7 +16652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1082" name="Convert_314056" type="Convert" version="opset1">
+		<layer id="1123" name="Convert_314701" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16086,8 +16671,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1083" name="Constant_314057" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="951408" size="192" />
+		<layer id="1124" name="Constant_314702" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="952296" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16097,7 +16682,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1084" name="mix.2.1/node_Conv_536/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1125" name="mix.2.1/node_Conv_575/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16122,7 +16707,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1085" name="mix.2.1/node_Conv_536/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1126" name="mix.2.1/node_Conv_575/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16147,8 +16732,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1086" name="Reshape_1807" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="951600" size="192" />
+		<layer id="1127" name="Reshape_1841" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="952488" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16158,7 +16743,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1087" name="mix.2.1/node_Conv_536" type="Add" version="opset1">
+		<layer id="1128" name="mix.2.1/node_Conv_575" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16183,31 +16768,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1088" name="mix.2.1/node_Conv_536/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951792" size="4" />
+		<layer id="1129" name="mix.2.1/node_Conv_575/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1089" name="mix.2.1/node_Conv_536/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951796" size="4" />
+		<layer id="1130" name="mix.2.1/node_Conv_575/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1090" name="mix.2.1/node_Conv_536/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951792" size="4" />
+		<layer id="1131" name="mix.2.1/node_Conv_575/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1091" name="mix.2.1/node_Conv_536/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951796" size="4" />
+		<layer id="1132" name="mix.2.1/node_Conv_575/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1092" name="mix.2.1/node_Conv_536/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1133" name="mix.2.1/node_Conv_575/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16230,7 +16815,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1093" name="/node_add_545" type="Add" version="opset1">
+		<layer id="1134" name="/node_add_615" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16247,7 +16832,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_545">
+				<port id="2" precision="FP32" names="add_615">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -16255,7 +16840,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1094" name="/node_relu_11" type="ReLU" version="opset1">
+		<layer id="1135" name="/node_relu_12" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16265,7 +16850,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_11">
+				<port id="1" precision="FP32" names="relu_12">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -16273,31 +16858,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1095" name="/node_relu_11/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1136" name="/node_relu_12/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1096" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951800" size="4" />
+		<layer id="1137" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1097" name="/node_relu_11/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1138" name="/node_relu_12/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1098" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="951800" size="4" />
+		<layer id="1139" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="952688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1099" name="/node_relu_11/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1140" name="/node_relu_12/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16320,8 +16905,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1100" name="Constant_314059" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="951804" size="1152" />
+		<layer id="1141" name="Constant_314704" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="952692" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16331,7 +16916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1101" name="Convert_314060" type="Convert" version="opset1">
+		<layer id="1142" name="Convert_314705" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16350,8 +16935,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1102" name="Constant_314061" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="952956" size="96" />
+		<layer id="1143" name="Constant_314706" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="953844" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16361,7 +16946,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1103" name="narrow.1.1/node_Conv_538/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1144" name="narrow.1.1/node_Conv_577/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16386,7 +16971,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1104" name="narrow.1.1/node_Conv_538/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1145" name="narrow.1.1/node_Conv_577/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16411,8 +16996,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1105" name="Reshape_1823" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="953052" size="96" />
+		<layer id="1146" name="Reshape_1857" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="953940" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16422,7 +17007,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1106" name="narrow.1.1/node_Conv_538" type="Add" version="opset1">
+		<layer id="1147" name="narrow.1.1/node_Conv_577" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16447,31 +17032,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1107" name="narrow.1.1/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953148" size="4" />
+		<layer id="1148" name="narrow.1.1/node_Conv_577/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1108" name="narrow.1.1/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953152" size="4" />
+		<layer id="1149" name="narrow.1.1/node_Conv_577/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1109" name="narrow.1.1/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953148" size="4" />
+		<layer id="1150" name="narrow.1.1/node_Conv_577/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954036" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1110" name="narrow.1.1/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953152" size="4" />
+		<layer id="1151" name="narrow.1.1/node_Conv_577/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954040" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1111" name="narrow.1.1/node_Conv_538/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1152" name="narrow.1.1/node_Conv_577/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16494,7 +17079,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1112" name="/node_upsample_bilinear2d_2" type="Interpolate" version="opset11">
+		<layer id="1153" name="/node_upsample_bilinear2d_2" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16516,31 +17101,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1113" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953156" size="4" />
+		<layer id="1154" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954044" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1114" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953160" size="4" />
+		<layer id="1155" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954048" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1115" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953156" size="4" />
+		<layer id="1156" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954044" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1116" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953160" size="4" />
+		<layer id="1157" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954048" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1117" name="/node_upsample_bilinear2d_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1158" name="/node_upsample_bilinear2d_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16563,7 +17148,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1118" name="/node_add_561" type="Add" version="opset1">
+		<layer id="1159" name="/node_add_631" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16580,7 +17165,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_561">
+				<port id="2" precision="FP32" names="add_631">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -16588,31 +17173,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1119" name="/node_add_574/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953164" size="4" />
+		<layer id="1160" name="/node_add_644/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954052" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1120" name="/node_add_574/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953168" size="4" />
+		<layer id="1161" name="/node_add_644/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954056" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1121" name="/node_add_574/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953164" size="4" />
+		<layer id="1162" name="/node_add_644/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954052" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1122" name="/node_add_574/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953168" size="4" />
+		<layer id="1163" name="/node_add_644/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954056" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1123" name="/node_add_574/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1164" name="/node_add_644/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16635,7 +17220,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1124" name="/node_relu_12" type="ReLU" version="opset1">
+		<layer id="1165" name="/node_relu_13" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16645,7 +17230,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_12">
+				<port id="1" precision="FP32" names="relu_13">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -16653,31 +17238,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1125" name="/node_relu_12/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1166" name="/node_relu_13/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1126" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953172" size="4" />
+		<layer id="1167" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1127" name="/node_relu_12/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1168" name="/node_relu_13/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1128" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953172" size="4" />
+		<layer id="1169" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="954060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1129" name="/node_relu_12/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1170" name="/node_relu_13/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16700,8 +17285,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1130" name="Constant_314063" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 3, 3" offset="953176" size="5184" />
+		<layer id="1171" name="Constant_314708" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 3, 3" offset="954064" size="5184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16711,7 +17296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1131" name="Convert_314064" type="Convert" version="opset1">
+		<layer id="1172" name="Convert_314709" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16730,8 +17315,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1132" name="Constant_314065" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="958360" size="96" />
+		<layer id="1173" name="Constant_314710" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="959248" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16741,7 +17326,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1133" name="mix.1.1/node_Conv_540/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1174" name="mix.1.1/node_Conv_579/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16766,7 +17351,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1134" name="mix.1.1/node_Conv_540/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1175" name="mix.1.1/node_Conv_579/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16791,8 +17376,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1135" name="Reshape_1841" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="958456" size="96" />
+		<layer id="1176" name="Reshape_1875" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="959344" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16802,7 +17387,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1136" name="mix.1.1/node_Conv_540" type="Add" version="opset1">
+		<layer id="1177" name="mix.1.1/node_Conv_579" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16827,31 +17412,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1137" name="mix.1.1/node_Conv_540/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958552" size="4" />
+		<layer id="1178" name="mix.1.1/node_Conv_579/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1138" name="mix.1.1/node_Conv_540/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958556" size="4" />
+		<layer id="1179" name="mix.1.1/node_Conv_579/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1139" name="mix.1.1/node_Conv_540/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958552" size="4" />
+		<layer id="1180" name="mix.1.1/node_Conv_579/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959440" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1140" name="mix.1.1/node_Conv_540/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958556" size="4" />
+		<layer id="1181" name="mix.1.1/node_Conv_579/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959444" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1141" name="mix.1.1/node_Conv_540/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1182" name="mix.1.1/node_Conv_579/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16874,7 +17459,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1142" name="/node_add_574" type="Add" version="opset1">
+		<layer id="1183" name="/node_add_644" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16891,7 +17476,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_574">
+				<port id="2" precision="FP32" names="add_644">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -16899,7 +17484,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1143" name="/node_relu_13" type="ReLU" version="opset1">
+		<layer id="1184" name="/node_relu_14" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16909,7 +17494,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_13">
+				<port id="1" precision="FP32" names="relu_14">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -16917,31 +17502,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1144" name="/node_relu_13/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1185" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1145" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958560" size="4" />
+		<layer id="1186" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1146" name="/node_relu_13/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1187" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1147" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958560" size="4" />
+		<layer id="1188" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959448" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1148" name="/node_relu_13/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1189" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16964,8 +17549,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1149" name="Constant_314067" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 24, 1, 1" offset="958564" size="192" />
+		<layer id="1190" name="Constant_314712" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 24, 1, 1" offset="959452" size="192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -16975,7 +17560,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1150" name="Convert_314068" type="Convert" version="opset1">
+		<layer id="1191" name="Convert_314713" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16994,8 +17579,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1151" name="Constant_314069" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="958756" size="32" />
+		<layer id="1192" name="Constant_314714" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="959644" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17005,7 +17590,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1152" name="narrow.0.1/node_Conv_542/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1193" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17030,7 +17615,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1153" name="narrow.0.1/node_Conv_542/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1194" name="narrow.0.1/node_Conv_581/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17055,8 +17640,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1154" name="Reshape_1857" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="958788" size="32" />
+		<layer id="1195" name="Reshape_1891" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="959676" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17066,7 +17651,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1155" name="narrow.0.1/node_Conv_542" type="Add" version="opset1">
+		<layer id="1196" name="narrow.0.1/node_Conv_581" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17091,31 +17676,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1156" name="narrow.0.1/node_Conv_542/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958820" size="4" />
+		<layer id="1197" name="narrow.0.1/node_Conv_581/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1157" name="narrow.0.1/node_Conv_542/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958824" size="4" />
+		<layer id="1198" name="narrow.0.1/node_Conv_581/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1158" name="narrow.0.1/node_Conv_542/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958820" size="4" />
+		<layer id="1199" name="narrow.0.1/node_Conv_581/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1159" name="narrow.0.1/node_Conv_542/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958824" size="4" />
+		<layer id="1200" name="narrow.0.1/node_Conv_581/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1160" name="narrow.0.1/node_Conv_542/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1201" name="narrow.0.1/node_Conv_581/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17138,7 +17723,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1161" name="/node_upsample_bilinear2d_3" type="Interpolate" version="opset11">
+		<layer id="1202" name="/node_upsample_bilinear2d_3" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17160,31 +17745,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1162" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958828" size="4" />
+		<layer id="1203" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1163" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958832" size="4" />
+		<layer id="1204" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1164" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958828" size="4" />
+		<layer id="1205" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1165" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958832" size="4" />
+		<layer id="1206" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1166" name="/node_upsample_bilinear2d_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1207" name="/node_upsample_bilinear2d_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17207,7 +17792,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1167" name="/node_add_590" type="Add" version="opset1">
+		<layer id="1208" name="/node_add_660" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17224,7 +17809,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_590">
+				<port id="2" precision="FP32" names="add_660">
 					<dim>1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -17232,31 +17817,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1168" name="/node_add_603/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+		<layer id="1209" name="/node_add_673/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1169" name="/node_add_603/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958840" size="4" />
+		<layer id="1210" name="/node_add_673/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1170" name="/node_add_603/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958836" size="4" />
+		<layer id="1211" name="/node_add_673/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1171" name="/node_add_603/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958840" size="4" />
+		<layer id="1212" name="/node_add_673/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1172" name="/node_add_603/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1213" name="/node_add_673/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17279,7 +17864,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1173" name="/node_relu_14" type="ReLU" version="opset1">
+		<layer id="1214" name="/node_relu_15" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17289,7 +17874,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_14">
+				<port id="1" precision="FP32" names="relu_15">
 					<dim>1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -17297,31 +17882,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1174" name="/node_relu_14/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1215" name="/node_relu_15/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1175" name="/node_relu_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958840" size="4" />
+		<layer id="1216" name="/node_relu_15/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1176" name="/node_relu_14/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1217" name="/node_relu_15/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1177" name="/node_relu_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="958840" size="4" />
+		<layer id="1218" name="/node_relu_15/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="959728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1178" name="/node_relu_14/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1219" name="/node_relu_15/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17344,8 +17929,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1179" name="Constant_314071" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 8, 3, 3" offset="958844" size="576" />
+		<layer id="1220" name="Constant_314716" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 8, 3, 3" offset="959732" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17355,7 +17940,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1180" name="Convert_314072" type="Convert" version="opset1">
+		<layer id="1221" name="Convert_314717" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17374,8 +17959,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1181" name="Constant_314073" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="959420" size="32" />
+		<layer id="1222" name="Constant_314718" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="960308" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17385,7 +17970,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1182" name="mix.0.1/node_Conv_544/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1223" name="mix.0.1/node_Conv_583/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17410,7 +17995,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1183" name="mix.0.1/node_Conv_544/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1224" name="mix.0.1/node_Conv_583/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17435,8 +18020,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1184" name="Reshape_1875" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="959452" size="32" />
+		<layer id="1225" name="Reshape_1909" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="960340" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17446,7 +18031,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1185" name="mix.0.1/node_Conv_544" type="Add" version="opset1">
+		<layer id="1226" name="mix.0.1/node_Conv_583" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17471,31 +18056,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1186" name="mix.0.1/node_Conv_544/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959484" size="4" />
+		<layer id="1227" name="mix.0.1/node_Conv_583/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="960372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1187" name="mix.0.1/node_Conv_544/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959488" size="4" />
+		<layer id="1228" name="mix.0.1/node_Conv_583/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="960376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1188" name="mix.0.1/node_Conv_544/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959484" size="4" />
+		<layer id="1229" name="mix.0.1/node_Conv_583/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="960372" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1189" name="mix.0.1/node_Conv_544/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="959488" size="4" />
+		<layer id="1230" name="mix.0.1/node_Conv_583/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="960376" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1190" name="mix.0.1/node_Conv_544/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1231" name="mix.0.1/node_Conv_583/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17518,7 +18103,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1191" name="/node_add_603" type="Add" version="opset1">
+		<layer id="1232" name="/node_add_673" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17535,7 +18120,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_603">
+				<port id="2" precision="FP32" names="add_673">
 					<dim>1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -17543,7 +18128,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1192" name="/node_relu_15" type="ReLU" version="opset1">
+		<layer id="1233" name="/node_relu_16" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17553,7 +18138,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="1" precision="FP32" names="relu_15">
+				<port id="1" precision="FP32" names="relu_16">
 					<dim>1</dim>
 					<dim>8</dim>
 					<dim>-1</dim>
@@ -17561,8 +18146,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1193" name="output.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 3, 3" offset="959492" size="288" />
+		<layer id="1234" name="output.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 3, 3" offset="960380" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output.weight">
 					<dim>1</dim>
@@ -17572,7 +18157,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1194" name="output/node_conv2d_73/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1235" name="output/node_conv2d_75/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17597,8 +18182,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1195" name="Reshape_1891" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="959780" size="4" />
+		<layer id="1236" name="Reshape_1925" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="960668" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17608,7 +18193,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1196" name="output/node_conv2d_73" type="Add" version="opset1">
+		<layer id="1237" name="output/node_conv2d_75" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17625,7 +18210,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_73">
+				<port id="2" precision="FP32" names="conv2d_75">
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -17633,19 +18218,19 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1197" name="val_369" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="959784" size="8" />
+		<layer id="1238" name="val_391" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="960672" size="8" />
 			<output>
-				<port id="0" precision="I64" names="val_369" />
+				<port id="0" precision="I64" names="val_391" />
 			</output>
 		</layer>
-		<layer id="1198" name="Constant_1894" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="13412" size="8" />
+		<layer id="1239" name="Constant_1944" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="13408" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="1199" name="logits" type="Gather" version="opset8">
+		<layer id="1240" name="output_sum/node_select" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17658,14 +18243,237 @@
 				<port id="2" precision="I64" />
 			</input>
 			<output>
-				<port id="3" precision="FP32" names="logits">
+				<port id="3" precision="FP32" names="select">
 					<dim>1</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1200" name="logits/sink_port_0" type="Result" version="opset1" output_names="logits">
+		<layer id="1241" name="output_trust.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="3, 24, 1, 1" offset="960680" size="288" />
+			<output>
+				<port id="0" precision="FP32" names="output_trust.weight">
+					<dim>3</dim>
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1242" name="output_trust/node_conv2d_76/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>3</dim>
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1243" name="Reshape_1939" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 3, 1, 1" offset="960968" size="12" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1244" name="output_trust/node_conv2d_76" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_76">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1245" name="output_share.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="3, 1, 1, 1" offset="960980" size="12" />
+			<output>
+				<port id="0" precision="FP32" names="output_share.weight">
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1246" name="output_share/node_Conv_584" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_77">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1247" name="output_sum/node_add_689" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_689">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1248" name="output_sum/node_upsample_bilinear2d_4" type="Interpolate" version="opset11">
+			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>4</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="upsample_bilinear2d_4">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1249" name="output_sum/node_mul_908" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="mul_908">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1250" name="output_sum/node_sum_1" type="ReduceSum" version="opset1">
+			<data keep_dims="false" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>3</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="I64">
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="sum_1">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1251" name="logits" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="logits">
+					<dim>1</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1252" name="logits/sink_port_0" type="Result" version="opset1" output_names="logits">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17676,303 +18484,312 @@
 		</layer>
 	</layers>
 	<edges>
-		<edge from-layer="0" from-port="0" to-layer="6" to-port="0" />
-		<edge from-layer="1" from-port="0" to-layer="171" to-port="0" />
-		<edge from-layer="2" from-port="0" to-layer="207" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="641" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="555" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="615" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="601" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="569" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="523" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="509" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="39" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="483" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="469" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="385" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="371" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="300" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="286" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="131" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="117" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="91" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="77" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="25" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="812" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="798" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="701" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="838" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="687" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="852" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="884" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="655" to-port="0" />
-		<edge from-layer="3" from-port="0" to-layer="898" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="130" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="883" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="116" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="851" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="285" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="897" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="299" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="90" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="837" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="370" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="76" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="384" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="554" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="654" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="640" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="24" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="614" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="600" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="686" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="568" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="811" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="522" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="700" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="38" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="508" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="797" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="482" to-port="0" />
-		<edge from-layer="4" from-port="0" to-layer="468" to-port="0" />
-		<edge from-layer="5" from-port="0" to-layer="6" to-port="1" />
-		<edge from-layer="6" from-port="2" to-layer="7" to-port="0" />
-		<edge from-layer="7" from-port="1" to-layer="9" to-port="0" />
-		<edge from-layer="8" from-port="0" to-layer="9" to-port="1" />
-		<edge from-layer="9" from-port="2" to-layer="11" to-port="0" />
+		<edge from-layer="0" from-port="0" to-layer="8" to-port="0" />
+		<edge from-layer="1" from-port="0" to-layer="170" to-port="0" />
+		<edge from-layer="2" from-port="0" to-layer="248" to-port="0" />
+		<edge from-layer="3" from-port="0" to-layer="195" to-port="0" />
+		<edge from-layer="4" from-port="0" to-layer="212" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="412" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="550" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="564" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="341" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="939" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="596" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="925" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="327" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="893" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="879" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="41" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="524" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="27" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="426" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="510" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="839" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="79" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="642" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="656" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="93" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="682" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="696" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="119" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="728" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="610" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="742" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="133" to-port="0" />
+		<edge from-layer="5" from-port="0" to-layer="853" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="340" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="132" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="118" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="411" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="326" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="425" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="92" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="78" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="523" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="641" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="655" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="681" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="695" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="727" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="741" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="609" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="838" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="852" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="26" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="878" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="892" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="924" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="938" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="595" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="563" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="40" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="549" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="509" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="8" to-port="1" />
+		<edge from-layer="8" from-port="2" to-layer="9" to-port="0" />
+		<edge from-layer="9" from-port="1" to-layer="11" to-port="0" />
 		<edge from-layer="10" from-port="0" to-layer="11" to-port="1" />
-		<edge from-layer="10" from-port="0" to-layer="209" to-port="1" />
-		<edge from-layer="11" from-port="2" to-layer="16" to-port="0" />
-		<edge from-layer="12" from-port="0" to-layer="16" to-port="1" />
-		<edge from-layer="13" from-port="0" to-layer="16" to-port="2" />
-		<edge from-layer="14" from-port="0" to-layer="16" to-port="3" />
-		<edge from-layer="15" from-port="0" to-layer="16" to-port="4" />
-		<edge from-layer="16" from-port="5" to-layer="21" to-port="0" />
-		<edge from-layer="17" from-port="0" to-layer="18" to-port="0" />
-		<edge from-layer="18" from-port="1" to-layer="20" to-port="0" />
-		<edge from-layer="19" from-port="0" to-layer="20" to-port="1" />
-		<edge from-layer="20" from-port="2" to-layer="21" to-port="1" />
-		<edge from-layer="21" from-port="2" to-layer="23" to-port="0" />
-		<edge from-layer="22" from-port="0" to-layer="23" to-port="1" />
-		<edge from-layer="23" from-port="2" to-layer="24" to-port="1" />
-		<edge from-layer="24" from-port="2" to-layer="25" to-port="1" />
-		<edge from-layer="25" from-port="2" to-layer="30" to-port="0" />
-		<edge from-layer="26" from-port="0" to-layer="30" to-port="1" />
-		<edge from-layer="27" from-port="0" to-layer="30" to-port="2" />
-		<edge from-layer="28" from-port="0" to-layer="30" to-port="3" />
-		<edge from-layer="29" from-port="0" to-layer="30" to-port="4" />
-		<edge from-layer="30" from-port="5" to-layer="35" to-port="0" />
-		<edge from-layer="31" from-port="0" to-layer="32" to-port="0" />
-		<edge from-layer="32" from-port="1" to-layer="34" to-port="0" />
-		<edge from-layer="33" from-port="0" to-layer="34" to-port="1" />
-		<edge from-layer="34" from-port="2" to-layer="35" to-port="1" />
-		<edge from-layer="35" from-port="2" to-layer="37" to-port="0" />
-		<edge from-layer="36" from-port="0" to-layer="37" to-port="1" />
-		<edge from-layer="37" from-port="2" to-layer="38" to-port="1" />
-		<edge from-layer="38" from-port="2" to-layer="39" to-port="1" />
-		<edge from-layer="39" from-port="2" to-layer="44" to-port="0" />
-		<edge from-layer="40" from-port="0" to-layer="44" to-port="1" />
-		<edge from-layer="41" from-port="0" to-layer="44" to-port="2" />
-		<edge from-layer="42" from-port="0" to-layer="44" to-port="3" />
-		<edge from-layer="43" from-port="0" to-layer="44" to-port="4" />
-		<edge from-layer="44" from-port="5" to-layer="49" to-port="0" />
-		<edge from-layer="45" from-port="0" to-layer="46" to-port="0" />
-		<edge from-layer="46" from-port="1" to-layer="48" to-port="0" />
-		<edge from-layer="47" from-port="0" to-layer="48" to-port="1" />
-		<edge from-layer="48" from-port="2" to-layer="49" to-port="1" />
-		<edge from-layer="49" from-port="2" to-layer="51" to-port="0" />
-		<edge from-layer="50" from-port="0" to-layer="51" to-port="1" />
-		<edge from-layer="51" from-port="2" to-layer="56" to-port="0" />
-		<edge from-layer="52" from-port="0" to-layer="56" to-port="1" />
-		<edge from-layer="53" from-port="0" to-layer="56" to-port="2" />
-		<edge from-layer="54" from-port="0" to-layer="56" to-port="3" />
-		<edge from-layer="55" from-port="0" to-layer="56" to-port="4" />
-		<edge from-layer="56" from-port="5" to-layer="73" to-port="0" />
-		<edge from-layer="56" from-port="5" to-layer="61" to-port="0" />
-		<edge from-layer="57" from-port="0" to-layer="58" to-port="0" />
-		<edge from-layer="58" from-port="1" to-layer="60" to-port="0" />
-		<edge from-layer="59" from-port="0" to-layer="60" to-port="1" />
-		<edge from-layer="60" from-port="2" to-layer="61" to-port="1" />
-		<edge from-layer="61" from-port="2" to-layer="63" to-port="0" />
-		<edge from-layer="62" from-port="0" to-layer="63" to-port="1" />
-		<edge from-layer="63" from-port="2" to-layer="68" to-port="0" />
-		<edge from-layer="64" from-port="0" to-layer="68" to-port="1" />
-		<edge from-layer="65" from-port="0" to-layer="68" to-port="2" />
-		<edge from-layer="66" from-port="0" to-layer="68" to-port="3" />
-		<edge from-layer="67" from-port="0" to-layer="68" to-port="4" />
-		<edge from-layer="68" from-port="5" to-layer="1167" to-port="0" />
-		<edge from-layer="69" from-port="0" to-layer="70" to-port="0" />
-		<edge from-layer="70" from-port="1" to-layer="72" to-port="0" />
-		<edge from-layer="71" from-port="0" to-layer="72" to-port="1" />
-		<edge from-layer="72" from-port="2" to-layer="73" to-port="1" />
-		<edge from-layer="73" from-port="2" to-layer="75" to-port="0" />
-		<edge from-layer="74" from-port="0" to-layer="75" to-port="1" />
-		<edge from-layer="75" from-port="2" to-layer="76" to-port="1" />
-		<edge from-layer="76" from-port="2" to-layer="77" to-port="1" />
-		<edge from-layer="77" from-port="2" to-layer="82" to-port="0" />
-		<edge from-layer="78" from-port="0" to-layer="82" to-port="1" />
-		<edge from-layer="79" from-port="0" to-layer="82" to-port="2" />
-		<edge from-layer="80" from-port="0" to-layer="82" to-port="3" />
-		<edge from-layer="81" from-port="0" to-layer="82" to-port="4" />
-		<edge from-layer="82" from-port="5" to-layer="87" to-port="0" />
-		<edge from-layer="83" from-port="0" to-layer="84" to-port="0" />
-		<edge from-layer="84" from-port="1" to-layer="86" to-port="0" />
-		<edge from-layer="85" from-port="0" to-layer="86" to-port="1" />
-		<edge from-layer="86" from-port="2" to-layer="87" to-port="1" />
-		<edge from-layer="87" from-port="2" to-layer="89" to-port="0" />
-		<edge from-layer="88" from-port="0" to-layer="89" to-port="1" />
-		<edge from-layer="89" from-port="2" to-layer="90" to-port="1" />
-		<edge from-layer="90" from-port="2" to-layer="91" to-port="1" />
-		<edge from-layer="91" from-port="2" to-layer="96" to-port="0" />
-		<edge from-layer="92" from-port="0" to-layer="96" to-port="1" />
-		<edge from-layer="93" from-port="0" to-layer="96" to-port="2" />
-		<edge from-layer="94" from-port="0" to-layer="96" to-port="3" />
-		<edge from-layer="95" from-port="0" to-layer="96" to-port="4" />
-		<edge from-layer="96" from-port="5" to-layer="101" to-port="0" />
-		<edge from-layer="97" from-port="0" to-layer="98" to-port="0" />
-		<edge from-layer="98" from-port="1" to-layer="100" to-port="0" />
-		<edge from-layer="99" from-port="0" to-layer="100" to-port="1" />
-		<edge from-layer="100" from-port="2" to-layer="101" to-port="1" />
-		<edge from-layer="101" from-port="2" to-layer="103" to-port="0" />
-		<edge from-layer="102" from-port="0" to-layer="103" to-port="1" />
-		<edge from-layer="103" from-port="2" to-layer="108" to-port="0" />
-		<edge from-layer="104" from-port="0" to-layer="108" to-port="1" />
-		<edge from-layer="105" from-port="0" to-layer="108" to-port="2" />
-		<edge from-layer="106" from-port="0" to-layer="108" to-port="3" />
-		<edge from-layer="107" from-port="0" to-layer="108" to-port="4" />
-		<edge from-layer="108" from-port="5" to-layer="149" to-port="0" />
-		<edge from-layer="108" from-port="5" to-layer="113" to-port="0" />
-		<edge from-layer="109" from-port="0" to-layer="110" to-port="0" />
-		<edge from-layer="110" from-port="1" to-layer="112" to-port="0" />
-		<edge from-layer="111" from-port="0" to-layer="112" to-port="1" />
-		<edge from-layer="112" from-port="2" to-layer="113" to-port="1" />
-		<edge from-layer="113" from-port="2" to-layer="115" to-port="0" />
-		<edge from-layer="114" from-port="0" to-layer="115" to-port="1" />
-		<edge from-layer="115" from-port="2" to-layer="116" to-port="1" />
-		<edge from-layer="116" from-port="2" to-layer="117" to-port="1" />
-		<edge from-layer="117" from-port="2" to-layer="122" to-port="0" />
-		<edge from-layer="118" from-port="0" to-layer="122" to-port="1" />
-		<edge from-layer="119" from-port="0" to-layer="122" to-port="2" />
-		<edge from-layer="120" from-port="0" to-layer="122" to-port="3" />
-		<edge from-layer="121" from-port="0" to-layer="122" to-port="4" />
-		<edge from-layer="122" from-port="5" to-layer="127" to-port="0" />
-		<edge from-layer="123" from-port="0" to-layer="124" to-port="0" />
-		<edge from-layer="124" from-port="1" to-layer="126" to-port="0" />
-		<edge from-layer="125" from-port="0" to-layer="126" to-port="1" />
-		<edge from-layer="126" from-port="2" to-layer="127" to-port="1" />
-		<edge from-layer="127" from-port="2" to-layer="129" to-port="0" />
-		<edge from-layer="128" from-port="0" to-layer="129" to-port="1" />
-		<edge from-layer="129" from-port="2" to-layer="130" to-port="1" />
-		<edge from-layer="130" from-port="2" to-layer="131" to-port="1" />
-		<edge from-layer="131" from-port="2" to-layer="136" to-port="0" />
-		<edge from-layer="132" from-port="0" to-layer="136" to-port="1" />
-		<edge from-layer="133" from-port="0" to-layer="136" to-port="2" />
-		<edge from-layer="134" from-port="0" to-layer="136" to-port="3" />
-		<edge from-layer="135" from-port="0" to-layer="136" to-port="4" />
-		<edge from-layer="136" from-port="5" to-layer="141" to-port="0" />
-		<edge from-layer="137" from-port="0" to-layer="138" to-port="0" />
-		<edge from-layer="138" from-port="1" to-layer="140" to-port="0" />
-		<edge from-layer="139" from-port="0" to-layer="140" to-port="1" />
-		<edge from-layer="140" from-port="2" to-layer="141" to-port="1" />
-		<edge from-layer="141" from-port="2" to-layer="143" to-port="0" />
-		<edge from-layer="142" from-port="0" to-layer="143" to-port="1" />
-		<edge from-layer="143" from-port="2" to-layer="148" to-port="0" />
-		<edge from-layer="144" from-port="0" to-layer="148" to-port="1" />
-		<edge from-layer="145" from-port="0" to-layer="148" to-port="2" />
-		<edge from-layer="146" from-port="0" to-layer="148" to-port="3" />
-		<edge from-layer="147" from-port="0" to-layer="148" to-port="4" />
-		<edge from-layer="148" from-port="5" to-layer="149" to-port="1" />
-		<edge from-layer="149" from-port="2" to-layer="154" to-port="0" />
-		<edge from-layer="150" from-port="0" to-layer="154" to-port="1" />
-		<edge from-layer="151" from-port="0" to-layer="154" to-port="2" />
-		<edge from-layer="152" from-port="0" to-layer="154" to-port="3" />
-		<edge from-layer="153" from-port="0" to-layer="154" to-port="4" />
-		<edge from-layer="154" from-port="5" to-layer="282" to-port="0" />
-		<edge from-layer="154" from-port="5" to-layer="231" to-port="0" />
-		<edge from-layer="154" from-port="5" to-layer="159" to-port="0" />
-		<edge from-layer="155" from-port="0" to-layer="156" to-port="0" />
-		<edge from-layer="156" from-port="1" to-layer="158" to-port="0" />
-		<edge from-layer="157" from-port="0" to-layer="158" to-port="1" />
-		<edge from-layer="158" from-port="2" to-layer="159" to-port="1" />
-		<edge from-layer="159" from-port="2" to-layer="161" to-port="0" />
-		<edge from-layer="160" from-port="0" to-layer="161" to-port="1" />
-		<edge from-layer="161" from-port="2" to-layer="166" to-port="0" />
-		<edge from-layer="162" from-port="0" to-layer="166" to-port="1" />
-		<edge from-layer="163" from-port="0" to-layer="166" to-port="2" />
-		<edge from-layer="164" from-port="0" to-layer="166" to-port="3" />
-		<edge from-layer="165" from-port="0" to-layer="166" to-port="4" />
-		<edge from-layer="166" from-port="5" to-layer="200" to-port="0" />
-		<edge from-layer="167" from-port="0" to-layer="171" to-port="1" />
-		<edge from-layer="168" from-port="0" to-layer="171" to-port="2" />
-		<edge from-layer="169" from-port="0" to-layer="171" to-port="3" />
-		<edge from-layer="170" from-port="0" to-layer="171" to-port="4" />
-		<edge from-layer="171" from-port="5" to-layer="173" to-port="0" />
-		<edge from-layer="172" from-port="0" to-layer="173" to-port="1" />
-		<edge from-layer="173" from-port="2" to-layer="175" to-port="0" />
-		<edge from-layer="174" from-port="0" to-layer="175" to-port="1" />
-		<edge from-layer="175" from-port="2" to-layer="177" to-port="0" />
-		<edge from-layer="176" from-port="0" to-layer="177" to-port="1" />
-		<edge from-layer="177" from-port="2" to-layer="179" to-port="0" />
-		<edge from-layer="178" from-port="0" to-layer="179" to-port="1" />
-		<edge from-layer="179" from-port="2" to-layer="181" to-port="0" />
-		<edge from-layer="180" from-port="0" to-layer="181" to-port="1" />
-		<edge from-layer="181" from-port="2" to-layer="182" to-port="0" />
-		<edge from-layer="182" from-port="1" to-layer="187" to-port="0" />
-		<edge from-layer="183" from-port="0" to-layer="187" to-port="1" />
-		<edge from-layer="184" from-port="0" to-layer="187" to-port="2" />
-		<edge from-layer="185" from-port="0" to-layer="187" to-port="3" />
-		<edge from-layer="186" from-port="0" to-layer="187" to-port="4" />
-		<edge from-layer="187" from-port="5" to-layer="934" to-port="0" />
-		<edge from-layer="187" from-port="5" to-layer="737" to-port="0" />
-		<edge from-layer="187" from-port="5" to-layer="421" to-port="0" />
-		<edge from-layer="187" from-port="5" to-layer="322" to-port="0" />
-		<edge from-layer="187" from-port="5" to-layer="248" to-port="1" />
-		<edge from-layer="187" from-port="5" to-layer="192" to-port="0" />
-		<edge from-layer="188" from-port="0" to-layer="189" to-port="0" />
-		<edge from-layer="189" from-port="1" to-layer="191" to-port="0" />
-		<edge from-layer="190" from-port="0" to-layer="191" to-port="1" />
-		<edge from-layer="191" from-port="2" to-layer="192" to-port="1" />
-		<edge from-layer="192" from-port="2" to-layer="194" to-port="0" />
-		<edge from-layer="193" from-port="0" to-layer="194" to-port="1" />
-		<edge from-layer="194" from-port="2" to-layer="199" to-port="0" />
-		<edge from-layer="195" from-port="0" to-layer="199" to-port="1" />
-		<edge from-layer="196" from-port="0" to-layer="199" to-port="2" />
-		<edge from-layer="197" from-port="0" to-layer="199" to-port="3" />
-		<edge from-layer="198" from-port="0" to-layer="199" to-port="4" />
-		<edge from-layer="199" from-port="5" to-layer="200" to-port="1" />
-		<edge from-layer="200" from-port="2" to-layer="205" to-port="0" />
-		<edge from-layer="201" from-port="0" to-layer="205" to-port="1" />
-		<edge from-layer="202" from-port="0" to-layer="205" to-port="2" />
-		<edge from-layer="203" from-port="0" to-layer="205" to-port="3" />
-		<edge from-layer="204" from-port="0" to-layer="205" to-port="4" />
-		<edge from-layer="205" from-port="5" to-layer="272" to-port="0" />
-		<edge from-layer="206" from-port="0" to-layer="207" to-port="1" />
-		<edge from-layer="207" from-port="2" to-layer="208" to-port="0" />
-		<edge from-layer="208" from-port="1" to-layer="209" to-port="0" />
-		<edge from-layer="209" from-port="2" to-layer="214" to-port="0" />
-		<edge from-layer="210" from-port="0" to-layer="214" to-port="1" />
-		<edge from-layer="211" from-port="0" to-layer="214" to-port="2" />
-		<edge from-layer="212" from-port="0" to-layer="214" to-port="3" />
-		<edge from-layer="213" from-port="0" to-layer="214" to-port="4" />
-		<edge from-layer="214" from-port="5" to-layer="219" to-port="0" />
-		<edge from-layer="215" from-port="0" to-layer="216" to-port="0" />
-		<edge from-layer="216" from-port="1" to-layer="218" to-port="0" />
-		<edge from-layer="217" from-port="0" to-layer="218" to-port="1" />
-		<edge from-layer="218" from-port="2" to-layer="219" to-port="1" />
-		<edge from-layer="219" from-port="2" to-layer="221" to-port="0" />
-		<edge from-layer="220" from-port="0" to-layer="221" to-port="1" />
-		<edge from-layer="221" from-port="2" to-layer="226" to-port="0" />
-		<edge from-layer="222" from-port="0" to-layer="226" to-port="1" />
-		<edge from-layer="223" from-port="0" to-layer="226" to-port="2" />
-		<edge from-layer="224" from-port="0" to-layer="226" to-port="3" />
-		<edge from-layer="225" from-port="0" to-layer="226" to-port="4" />
-		<edge from-layer="226" from-port="5" to-layer="241" to-port="0" />
-		<edge from-layer="227" from-port="0" to-layer="228" to-port="0" />
-		<edge from-layer="228" from-port="1" to-layer="230" to-port="0" />
-		<edge from-layer="229" from-port="0" to-layer="230" to-port="1" />
-		<edge from-layer="230" from-port="2" to-layer="231" to-port="1" />
-		<edge from-layer="231" from-port="2" to-layer="233" to-port="0" />
-		<edge from-layer="232" from-port="0" to-layer="233" to-port="1" />
+		<edge from-layer="11" from-port="2" to-layer="13" to-port="0" />
+		<edge from-layer="12" from-port="0" to-layer="250" to-port="1" />
+		<edge from-layer="12" from-port="0" to-layer="13" to-port="1" />
+		<edge from-layer="13" from-port="2" to-layer="18" to-port="0" />
+		<edge from-layer="14" from-port="0" to-layer="18" to-port="1" />
+		<edge from-layer="15" from-port="0" to-layer="18" to-port="2" />
+		<edge from-layer="16" from-port="0" to-layer="18" to-port="3" />
+		<edge from-layer="17" from-port="0" to-layer="18" to-port="4" />
+		<edge from-layer="18" from-port="5" to-layer="23" to-port="0" />
+		<edge from-layer="19" from-port="0" to-layer="20" to-port="0" />
+		<edge from-layer="20" from-port="1" to-layer="22" to-port="0" />
+		<edge from-layer="21" from-port="0" to-layer="22" to-port="1" />
+		<edge from-layer="22" from-port="2" to-layer="23" to-port="1" />
+		<edge from-layer="23" from-port="2" to-layer="25" to-port="0" />
+		<edge from-layer="24" from-port="0" to-layer="25" to-port="1" />
+		<edge from-layer="25" from-port="2" to-layer="26" to-port="1" />
+		<edge from-layer="26" from-port="2" to-layer="27" to-port="1" />
+		<edge from-layer="27" from-port="2" to-layer="32" to-port="0" />
+		<edge from-layer="28" from-port="0" to-layer="32" to-port="1" />
+		<edge from-layer="29" from-port="0" to-layer="32" to-port="2" />
+		<edge from-layer="30" from-port="0" to-layer="32" to-port="3" />
+		<edge from-layer="31" from-port="0" to-layer="32" to-port="4" />
+		<edge from-layer="32" from-port="5" to-layer="37" to-port="0" />
+		<edge from-layer="33" from-port="0" to-layer="34" to-port="0" />
+		<edge from-layer="34" from-port="1" to-layer="36" to-port="0" />
+		<edge from-layer="35" from-port="0" to-layer="36" to-port="1" />
+		<edge from-layer="36" from-port="2" to-layer="37" to-port="1" />
+		<edge from-layer="37" from-port="2" to-layer="39" to-port="0" />
+		<edge from-layer="38" from-port="0" to-layer="39" to-port="1" />
+		<edge from-layer="39" from-port="2" to-layer="40" to-port="1" />
+		<edge from-layer="40" from-port="2" to-layer="41" to-port="1" />
+		<edge from-layer="41" from-port="2" to-layer="46" to-port="0" />
+		<edge from-layer="42" from-port="0" to-layer="46" to-port="1" />
+		<edge from-layer="43" from-port="0" to-layer="46" to-port="2" />
+		<edge from-layer="44" from-port="0" to-layer="46" to-port="3" />
+		<edge from-layer="45" from-port="0" to-layer="46" to-port="4" />
+		<edge from-layer="46" from-port="5" to-layer="51" to-port="0" />
+		<edge from-layer="47" from-port="0" to-layer="48" to-port="0" />
+		<edge from-layer="48" from-port="1" to-layer="50" to-port="0" />
+		<edge from-layer="49" from-port="0" to-layer="50" to-port="1" />
+		<edge from-layer="50" from-port="2" to-layer="51" to-port="1" />
+		<edge from-layer="51" from-port="2" to-layer="53" to-port="0" />
+		<edge from-layer="52" from-port="0" to-layer="53" to-port="1" />
+		<edge from-layer="53" from-port="2" to-layer="58" to-port="0" />
+		<edge from-layer="54" from-port="0" to-layer="58" to-port="1" />
+		<edge from-layer="55" from-port="0" to-layer="58" to-port="2" />
+		<edge from-layer="56" from-port="0" to-layer="58" to-port="3" />
+		<edge from-layer="57" from-port="0" to-layer="58" to-port="4" />
+		<edge from-layer="58" from-port="5" to-layer="63" to-port="0" />
+		<edge from-layer="58" from-port="5" to-layer="75" to-port="0" />
+		<edge from-layer="59" from-port="0" to-layer="60" to-port="0" />
+		<edge from-layer="60" from-port="1" to-layer="62" to-port="0" />
+		<edge from-layer="61" from-port="0" to-layer="62" to-port="1" />
+		<edge from-layer="62" from-port="2" to-layer="63" to-port="1" />
+		<edge from-layer="63" from-port="2" to-layer="65" to-port="0" />
+		<edge from-layer="64" from-port="0" to-layer="65" to-port="1" />
+		<edge from-layer="65" from-port="2" to-layer="70" to-port="0" />
+		<edge from-layer="66" from-port="0" to-layer="70" to-port="1" />
+		<edge from-layer="67" from-port="0" to-layer="70" to-port="2" />
+		<edge from-layer="68" from-port="0" to-layer="70" to-port="3" />
+		<edge from-layer="69" from-port="0" to-layer="70" to-port="4" />
+		<edge from-layer="70" from-port="5" to-layer="1208" to-port="0" />
+		<edge from-layer="71" from-port="0" to-layer="72" to-port="0" />
+		<edge from-layer="72" from-port="1" to-layer="74" to-port="0" />
+		<edge from-layer="73" from-port="0" to-layer="74" to-port="1" />
+		<edge from-layer="74" from-port="2" to-layer="75" to-port="1" />
+		<edge from-layer="75" from-port="2" to-layer="77" to-port="0" />
+		<edge from-layer="76" from-port="0" to-layer="77" to-port="1" />
+		<edge from-layer="77" from-port="2" to-layer="78" to-port="1" />
+		<edge from-layer="78" from-port="2" to-layer="79" to-port="1" />
+		<edge from-layer="79" from-port="2" to-layer="84" to-port="0" />
+		<edge from-layer="80" from-port="0" to-layer="84" to-port="1" />
+		<edge from-layer="81" from-port="0" to-layer="84" to-port="2" />
+		<edge from-layer="82" from-port="0" to-layer="84" to-port="3" />
+		<edge from-layer="83" from-port="0" to-layer="84" to-port="4" />
+		<edge from-layer="84" from-port="5" to-layer="89" to-port="0" />
+		<edge from-layer="85" from-port="0" to-layer="86" to-port="0" />
+		<edge from-layer="86" from-port="1" to-layer="88" to-port="0" />
+		<edge from-layer="87" from-port="0" to-layer="88" to-port="1" />
+		<edge from-layer="88" from-port="2" to-layer="89" to-port="1" />
+		<edge from-layer="89" from-port="2" to-layer="91" to-port="0" />
+		<edge from-layer="90" from-port="0" to-layer="91" to-port="1" />
+		<edge from-layer="91" from-port="2" to-layer="92" to-port="1" />
+		<edge from-layer="92" from-port="2" to-layer="93" to-port="1" />
+		<edge from-layer="93" from-port="2" to-layer="98" to-port="0" />
+		<edge from-layer="94" from-port="0" to-layer="98" to-port="1" />
+		<edge from-layer="95" from-port="0" to-layer="98" to-port="2" />
+		<edge from-layer="96" from-port="0" to-layer="98" to-port="3" />
+		<edge from-layer="97" from-port="0" to-layer="98" to-port="4" />
+		<edge from-layer="98" from-port="5" to-layer="103" to-port="0" />
+		<edge from-layer="99" from-port="0" to-layer="100" to-port="0" />
+		<edge from-layer="100" from-port="1" to-layer="102" to-port="0" />
+		<edge from-layer="101" from-port="0" to-layer="102" to-port="1" />
+		<edge from-layer="102" from-port="2" to-layer="103" to-port="1" />
+		<edge from-layer="103" from-port="2" to-layer="105" to-port="0" />
+		<edge from-layer="104" from-port="0" to-layer="105" to-port="1" />
+		<edge from-layer="105" from-port="2" to-layer="110" to-port="0" />
+		<edge from-layer="106" from-port="0" to-layer="110" to-port="1" />
+		<edge from-layer="107" from-port="0" to-layer="110" to-port="2" />
+		<edge from-layer="108" from-port="0" to-layer="110" to-port="3" />
+		<edge from-layer="109" from-port="0" to-layer="110" to-port="4" />
+		<edge from-layer="110" from-port="5" to-layer="151" to-port="0" />
+		<edge from-layer="110" from-port="5" to-layer="115" to-port="0" />
+		<edge from-layer="111" from-port="0" to-layer="112" to-port="0" />
+		<edge from-layer="112" from-port="1" to-layer="114" to-port="0" />
+		<edge from-layer="113" from-port="0" to-layer="114" to-port="1" />
+		<edge from-layer="114" from-port="2" to-layer="115" to-port="1" />
+		<edge from-layer="115" from-port="2" to-layer="117" to-port="0" />
+		<edge from-layer="116" from-port="0" to-layer="117" to-port="1" />
+		<edge from-layer="117" from-port="2" to-layer="118" to-port="1" />
+		<edge from-layer="118" from-port="2" to-layer="119" to-port="1" />
+		<edge from-layer="119" from-port="2" to-layer="124" to-port="0" />
+		<edge from-layer="120" from-port="0" to-layer="124" to-port="1" />
+		<edge from-layer="121" from-port="0" to-layer="124" to-port="2" />
+		<edge from-layer="122" from-port="0" to-layer="124" to-port="3" />
+		<edge from-layer="123" from-port="0" to-layer="124" to-port="4" />
+		<edge from-layer="124" from-port="5" to-layer="129" to-port="0" />
+		<edge from-layer="125" from-port="0" to-layer="126" to-port="0" />
+		<edge from-layer="126" from-port="1" to-layer="128" to-port="0" />
+		<edge from-layer="127" from-port="0" to-layer="128" to-port="1" />
+		<edge from-layer="128" from-port="2" to-layer="129" to-port="1" />
+		<edge from-layer="129" from-port="2" to-layer="131" to-port="0" />
+		<edge from-layer="130" from-port="0" to-layer="131" to-port="1" />
+		<edge from-layer="131" from-port="2" to-layer="132" to-port="1" />
+		<edge from-layer="132" from-port="2" to-layer="133" to-port="1" />
+		<edge from-layer="133" from-port="2" to-layer="138" to-port="0" />
+		<edge from-layer="134" from-port="0" to-layer="138" to-port="1" />
+		<edge from-layer="135" from-port="0" to-layer="138" to-port="2" />
+		<edge from-layer="136" from-port="0" to-layer="138" to-port="3" />
+		<edge from-layer="137" from-port="0" to-layer="138" to-port="4" />
+		<edge from-layer="138" from-port="5" to-layer="143" to-port="0" />
+		<edge from-layer="139" from-port="0" to-layer="140" to-port="0" />
+		<edge from-layer="140" from-port="1" to-layer="142" to-port="0" />
+		<edge from-layer="141" from-port="0" to-layer="142" to-port="1" />
+		<edge from-layer="142" from-port="2" to-layer="143" to-port="1" />
+		<edge from-layer="143" from-port="2" to-layer="145" to-port="0" />
+		<edge from-layer="144" from-port="0" to-layer="145" to-port="1" />
+		<edge from-layer="145" from-port="2" to-layer="150" to-port="0" />
+		<edge from-layer="146" from-port="0" to-layer="150" to-port="1" />
+		<edge from-layer="147" from-port="0" to-layer="150" to-port="2" />
+		<edge from-layer="148" from-port="0" to-layer="150" to-port="3" />
+		<edge from-layer="149" from-port="0" to-layer="150" to-port="4" />
+		<edge from-layer="150" from-port="5" to-layer="151" to-port="1" />
+		<edge from-layer="151" from-port="2" to-layer="156" to-port="0" />
+		<edge from-layer="152" from-port="0" to-layer="156" to-port="1" />
+		<edge from-layer="153" from-port="0" to-layer="156" to-port="2" />
+		<edge from-layer="154" from-port="0" to-layer="156" to-port="3" />
+		<edge from-layer="155" from-port="0" to-layer="156" to-port="4" />
+		<edge from-layer="156" from-port="5" to-layer="272" to-port="0" />
+		<edge from-layer="156" from-port="5" to-layer="323" to-port="0" />
+		<edge from-layer="156" from-port="5" to-layer="161" to-port="0" />
+		<edge from-layer="157" from-port="0" to-layer="158" to-port="0" />
+		<edge from-layer="158" from-port="1" to-layer="160" to-port="0" />
+		<edge from-layer="159" from-port="0" to-layer="160" to-port="1" />
+		<edge from-layer="160" from-port="2" to-layer="161" to-port="1" />
+		<edge from-layer="161" from-port="2" to-layer="163" to-port="0" />
+		<edge from-layer="162" from-port="0" to-layer="163" to-port="1" />
+		<edge from-layer="163" from-port="2" to-layer="168" to-port="0" />
+		<edge from-layer="164" from-port="0" to-layer="168" to-port="1" />
+		<edge from-layer="165" from-port="0" to-layer="168" to-port="2" />
+		<edge from-layer="166" from-port="0" to-layer="168" to-port="3" />
+		<edge from-layer="167" from-port="0" to-layer="168" to-port="4" />
+		<edge from-layer="168" from-port="5" to-layer="241" to-port="0" />
+		<edge from-layer="169" from-port="0" to-layer="195" to-port="1" />
+		<edge from-layer="169" from-port="0" to-layer="170" to-port="1" />
+		<edge from-layer="169" from-port="0" to-layer="1250" to-port="1" />
+		<edge from-layer="170" from-port="2" to-layer="186" to-port="0" />
+		<edge from-layer="170" from-port="2" to-layer="172" to-port="0" />
+		<edge from-layer="171" from-port="0" to-layer="172" to-port="1" />
+		<edge from-layer="172" from-port="2" to-layer="174" to-port="0" />
+		<edge from-layer="173" from-port="0" to-layer="174" to-port="1" />
+		<edge from-layer="173" from-port="0" to-layer="193" to-port="1" />
+		<edge from-layer="173" from-port="0" to-layer="196" to-port="1" />
+		<edge from-layer="174" from-port="2" to-layer="176" to-port="0" />
+		<edge from-layer="175" from-port="0" to-layer="176" to-port="1" />
+		<edge from-layer="176" from-port="2" to-layer="178" to-port="0" />
+		<edge from-layer="177" from-port="0" to-layer="178" to-port="1" />
+		<edge from-layer="178" from-port="2" to-layer="183" to-port="0" />
+		<edge from-layer="179" from-port="0" to-layer="183" to-port="1" />
+		<edge from-layer="180" from-port="0" to-layer="183" to-port="2" />
+		<edge from-layer="181" from-port="0" to-layer="183" to-port="3" />
+		<edge from-layer="182" from-port="0" to-layer="183" to-port="4" />
+		<edge from-layer="183" from-port="5" to-layer="205" to-port="0" />
+		<edge from-layer="184" from-port="0" to-layer="188" to-port="0" />
+		<edge from-layer="185" from-port="0" to-layer="187" to-port="0" />
+		<edge from-layer="186" from-port="1" to-layer="187" to-port="1" />
+		<edge from-layer="187" from-port="2" to-layer="188" to-port="1" />
+		<edge from-layer="188" from-port="2" to-layer="190" to-port="1" />
+		<edge from-layer="188" from-port="2" to-layer="191" to-port="0" />
+		<edge from-layer="189" from-port="0" to-layer="190" to-port="0" />
+		<edge from-layer="190" from-port="2" to-layer="191" to-port="1" />
+		<edge from-layer="191" from-port="2" to-layer="192" to-port="0" />
+		<edge from-layer="192" from-port="1" to-layer="193" to-port="0" />
+		<edge from-layer="192" from-port="1" to-layer="197" to-port="0" />
+		<edge from-layer="193" from-port="2" to-layer="194" to-port="0" />
+		<edge from-layer="194" from-port="1" to-layer="197" to-port="1" />
+		<edge from-layer="195" from-port="2" to-layer="196" to-port="0" />
+		<edge from-layer="196" from-port="2" to-layer="197" to-port="2" />
+		<edge from-layer="197" from-port="3" to-layer="1249" to-port="1" />
+		<edge from-layer="197" from-port="3" to-layer="199" to-port="0" />
+		<edge from-layer="198" from-port="0" to-layer="199" to-port="1" />
+		<edge from-layer="199" from-port="2" to-layer="204" to-port="0" />
+		<edge from-layer="200" from-port="0" to-layer="204" to-port="1" />
+		<edge from-layer="201" from-port="0" to-layer="204" to-port="2" />
+		<edge from-layer="202" from-port="0" to-layer="204" to-port="3" />
+		<edge from-layer="203" from-port="0" to-layer="204" to-port="4" />
+		<edge from-layer="204" from-port="5" to-layer="205" to-port="1" />
+		<edge from-layer="205" from-port="2" to-layer="210" to-port="0" />
+		<edge from-layer="206" from-port="0" to-layer="210" to-port="1" />
+		<edge from-layer="207" from-port="0" to-layer="210" to-port="2" />
+		<edge from-layer="208" from-port="0" to-layer="210" to-port="3" />
+		<edge from-layer="209" from-port="0" to-layer="210" to-port="4" />
+		<edge from-layer="210" from-port="5" to-layer="222" to-port="0" />
+		<edge from-layer="211" from-port="0" to-layer="212" to-port="1" />
+		<edge from-layer="212" from-port="2" to-layer="214" to-port="0" />
+		<edge from-layer="213" from-port="0" to-layer="214" to-port="1" />
+		<edge from-layer="214" from-port="2" to-layer="216" to-port="0" />
+		<edge from-layer="214" from-port="2" to-layer="1246" to-port="0" />
+		<edge from-layer="215" from-port="0" to-layer="216" to-port="1" />
+		<edge from-layer="216" from-port="2" to-layer="221" to-port="0" />
+		<edge from-layer="217" from-port="0" to-layer="221" to-port="1" />
+		<edge from-layer="218" from-port="0" to-layer="221" to-port="2" />
+		<edge from-layer="219" from-port="0" to-layer="221" to-port="3" />
+		<edge from-layer="220" from-port="0" to-layer="221" to-port="4" />
+		<edge from-layer="221" from-port="5" to-layer="222" to-port="1" />
+		<edge from-layer="222" from-port="2" to-layer="223" to-port="0" />
+		<edge from-layer="223" from-port="1" to-layer="228" to-port="0" />
+		<edge from-layer="224" from-port="0" to-layer="228" to-port="1" />
+		<edge from-layer="225" from-port="0" to-layer="228" to-port="2" />
+		<edge from-layer="226" from-port="0" to-layer="228" to-port="3" />
+		<edge from-layer="227" from-port="0" to-layer="228" to-port="4" />
+		<edge from-layer="228" from-port="5" to-layer="462" to-port="0" />
+		<edge from-layer="228" from-port="5" to-layer="289" to-port="1" />
+		<edge from-layer="228" from-port="5" to-layer="778" to-port="0" />
+		<edge from-layer="228" from-port="5" to-layer="363" to-port="0" />
+		<edge from-layer="228" from-port="5" to-layer="233" to-port="0" />
+		<edge from-layer="228" from-port="5" to-layer="975" to-port="0" />
+		<edge from-layer="229" from-port="0" to-layer="230" to-port="0" />
+		<edge from-layer="230" from-port="1" to-layer="232" to-port="0" />
+		<edge from-layer="231" from-port="0" to-layer="232" to-port="1" />
+		<edge from-layer="232" from-port="2" to-layer="233" to-port="1" />
 		<edge from-layer="233" from-port="2" to-layer="235" to-port="0" />
 		<edge from-layer="234" from-port="0" to-layer="235" to-port="1" />
 		<edge from-layer="235" from-port="2" to-layer="240" to-port="0" />
@@ -17981,985 +18798,1039 @@
 		<edge from-layer="238" from-port="0" to-layer="240" to-port="3" />
 		<edge from-layer="239" from-port="0" to-layer="240" to-port="4" />
 		<edge from-layer="240" from-port="5" to-layer="241" to-port="1" />
-		<edge from-layer="241" from-port="2" to-layer="242" to-port="0" />
-		<edge from-layer="242" from-port="1" to-layer="247" to-port="0" />
-		<edge from-layer="243" from-port="0" to-layer="247" to-port="1" />
-		<edge from-layer="244" from-port="0" to-layer="247" to-port="2" />
-		<edge from-layer="245" from-port="0" to-layer="247" to-port="3" />
-		<edge from-layer="246" from-port="0" to-layer="247" to-port="4" />
-		<edge from-layer="247" from-port="5" to-layer="248" to-port="0" />
-		<edge from-layer="248" from-port="2" to-layer="253" to-port="0" />
-		<edge from-layer="249" from-port="0" to-layer="250" to-port="0" />
-		<edge from-layer="250" from-port="1" to-layer="252" to-port="0" />
-		<edge from-layer="251" from-port="0" to-layer="252" to-port="1" />
-		<edge from-layer="252" from-port="2" to-layer="253" to-port="1" />
-		<edge from-layer="253" from-port="2" to-layer="255" to-port="0" />
-		<edge from-layer="254" from-port="0" to-layer="255" to-port="1" />
-		<edge from-layer="255" from-port="2" to-layer="256" to-port="0" />
-		<edge from-layer="256" from-port="1" to-layer="261" to-port="0" />
-		<edge from-layer="257" from-port="0" to-layer="261" to-port="1" />
-		<edge from-layer="258" from-port="0" to-layer="261" to-port="2" />
-		<edge from-layer="259" from-port="0" to-layer="261" to-port="3" />
-		<edge from-layer="260" from-port="0" to-layer="261" to-port="4" />
-		<edge from-layer="261" from-port="5" to-layer="266" to-port="0" />
-		<edge from-layer="261" from-port="5" to-layer="338" to-port="0" />
-		<edge from-layer="262" from-port="0" to-layer="263" to-port="0" />
-		<edge from-layer="263" from-port="1" to-layer="265" to-port="0" />
-		<edge from-layer="264" from-port="0" to-layer="265" to-port="1" />
-		<edge from-layer="265" from-port="2" to-layer="266" to-port="1" />
-		<edge from-layer="266" from-port="2" to-layer="271" to-port="0" />
-		<edge from-layer="267" from-port="0" to-layer="271" to-port="1" />
-		<edge from-layer="268" from-port="0" to-layer="271" to-port="2" />
-		<edge from-layer="269" from-port="0" to-layer="271" to-port="3" />
-		<edge from-layer="270" from-port="0" to-layer="271" to-port="4" />
-		<edge from-layer="271" from-port="5" to-layer="272" to-port="1" />
-		<edge from-layer="272" from-port="2" to-layer="277" to-port="0" />
-		<edge from-layer="273" from-port="0" to-layer="277" to-port="1" />
-		<edge from-layer="274" from-port="0" to-layer="277" to-port="2" />
-		<edge from-layer="275" from-port="0" to-layer="277" to-port="3" />
-		<edge from-layer="276" from-port="0" to-layer="277" to-port="4" />
-		<edge from-layer="277" from-port="5" to-layer="1118" to-port="0" />
-		<edge from-layer="278" from-port="0" to-layer="279" to-port="0" />
-		<edge from-layer="279" from-port="1" to-layer="281" to-port="0" />
-		<edge from-layer="280" from-port="0" to-layer="281" to-port="1" />
-		<edge from-layer="281" from-port="2" to-layer="282" to-port="1" />
-		<edge from-layer="282" from-port="2" to-layer="284" to-port="0" />
-		<edge from-layer="283" from-port="0" to-layer="284" to-port="1" />
-		<edge from-layer="284" from-port="2" to-layer="285" to-port="1" />
-		<edge from-layer="285" from-port="2" to-layer="286" to-port="1" />
-		<edge from-layer="286" from-port="2" to-layer="291" to-port="0" />
-		<edge from-layer="287" from-port="0" to-layer="291" to-port="1" />
-		<edge from-layer="288" from-port="0" to-layer="291" to-port="2" />
-		<edge from-layer="289" from-port="0" to-layer="291" to-port="3" />
-		<edge from-layer="290" from-port="0" to-layer="291" to-port="4" />
-		<edge from-layer="291" from-port="5" to-layer="296" to-port="0" />
-		<edge from-layer="292" from-port="0" to-layer="293" to-port="0" />
-		<edge from-layer="293" from-port="1" to-layer="295" to-port="0" />
-		<edge from-layer="294" from-port="0" to-layer="295" to-port="1" />
-		<edge from-layer="295" from-port="2" to-layer="296" to-port="1" />
-		<edge from-layer="296" from-port="2" to-layer="298" to-port="0" />
-		<edge from-layer="297" from-port="0" to-layer="298" to-port="1" />
-		<edge from-layer="298" from-port="2" to-layer="299" to-port="1" />
-		<edge from-layer="299" from-port="2" to-layer="300" to-port="1" />
-		<edge from-layer="300" from-port="2" to-layer="305" to-port="0" />
-		<edge from-layer="301" from-port="0" to-layer="305" to-port="1" />
-		<edge from-layer="302" from-port="0" to-layer="305" to-port="2" />
-		<edge from-layer="303" from-port="0" to-layer="305" to-port="3" />
-		<edge from-layer="304" from-port="0" to-layer="305" to-port="4" />
-		<edge from-layer="305" from-port="5" to-layer="310" to-port="0" />
-		<edge from-layer="306" from-port="0" to-layer="307" to-port="0" />
-		<edge from-layer="307" from-port="1" to-layer="309" to-port="0" />
-		<edge from-layer="308" from-port="0" to-layer="309" to-port="1" />
-		<edge from-layer="309" from-port="2" to-layer="310" to-port="1" />
-		<edge from-layer="310" from-port="2" to-layer="312" to-port="0" />
-		<edge from-layer="311" from-port="0" to-layer="312" to-port="1" />
-		<edge from-layer="312" from-port="2" to-layer="317" to-port="0" />
-		<edge from-layer="313" from-port="0" to-layer="317" to-port="1" />
-		<edge from-layer="314" from-port="0" to-layer="317" to-port="2" />
-		<edge from-layer="315" from-port="0" to-layer="317" to-port="3" />
-		<edge from-layer="316" from-port="0" to-layer="317" to-port="4" />
-		<edge from-layer="317" from-port="5" to-layer="328" to-port="0" />
-		<edge from-layer="318" from-port="0" to-layer="319" to-port="0" />
-		<edge from-layer="319" from-port="1" to-layer="321" to-port="0" />
-		<edge from-layer="320" from-port="0" to-layer="321" to-port="1" />
-		<edge from-layer="321" from-port="2" to-layer="322" to-port="1" />
-		<edge from-layer="322" from-port="2" to-layer="327" to-port="0" />
-		<edge from-layer="323" from-port="0" to-layer="327" to-port="1" />
-		<edge from-layer="324" from-port="0" to-layer="327" to-port="2" />
-		<edge from-layer="325" from-port="0" to-layer="327" to-port="3" />
-		<edge from-layer="326" from-port="0" to-layer="327" to-port="4" />
-		<edge from-layer="327" from-port="5" to-layer="328" to-port="1" />
-		<edge from-layer="328" from-port="2" to-layer="333" to-port="0" />
-		<edge from-layer="329" from-port="0" to-layer="333" to-port="1" />
-		<edge from-layer="330" from-port="0" to-layer="333" to-port="2" />
-		<edge from-layer="331" from-port="0" to-layer="333" to-port="3" />
-		<edge from-layer="332" from-port="0" to-layer="333" to-port="4" />
-		<edge from-layer="333" from-port="5" to-layer="357" to-port="0" />
-		<edge from-layer="334" from-port="0" to-layer="335" to-port="0" />
-		<edge from-layer="335" from-port="1" to-layer="337" to-port="0" />
-		<edge from-layer="336" from-port="0" to-layer="337" to-port="1" />
-		<edge from-layer="337" from-port="2" to-layer="338" to-port="1" />
-		<edge from-layer="338" from-port="2" to-layer="340" to-port="0" />
-		<edge from-layer="339" from-port="0" to-layer="340" to-port="1" />
-		<edge from-layer="340" from-port="2" to-layer="341" to-port="0" />
-		<edge from-layer="341" from-port="1" to-layer="346" to-port="0" />
+		<edge from-layer="241" from-port="2" to-layer="246" to-port="0" />
+		<edge from-layer="242" from-port="0" to-layer="246" to-port="1" />
+		<edge from-layer="243" from-port="0" to-layer="246" to-port="2" />
+		<edge from-layer="244" from-port="0" to-layer="246" to-port="3" />
+		<edge from-layer="245" from-port="0" to-layer="246" to-port="4" />
+		<edge from-layer="246" from-port="5" to-layer="313" to-port="0" />
+		<edge from-layer="247" from-port="0" to-layer="248" to-port="1" />
+		<edge from-layer="248" from-port="2" to-layer="249" to-port="0" />
+		<edge from-layer="249" from-port="1" to-layer="250" to-port="0" />
+		<edge from-layer="250" from-port="2" to-layer="255" to-port="0" />
+		<edge from-layer="251" from-port="0" to-layer="255" to-port="1" />
+		<edge from-layer="252" from-port="0" to-layer="255" to-port="2" />
+		<edge from-layer="253" from-port="0" to-layer="255" to-port="3" />
+		<edge from-layer="254" from-port="0" to-layer="255" to-port="4" />
+		<edge from-layer="255" from-port="5" to-layer="260" to-port="0" />
+		<edge from-layer="256" from-port="0" to-layer="257" to-port="0" />
+		<edge from-layer="257" from-port="1" to-layer="259" to-port="0" />
+		<edge from-layer="258" from-port="0" to-layer="259" to-port="1" />
+		<edge from-layer="259" from-port="2" to-layer="260" to-port="1" />
+		<edge from-layer="260" from-port="2" to-layer="262" to-port="0" />
+		<edge from-layer="261" from-port="0" to-layer="262" to-port="1" />
+		<edge from-layer="262" from-port="2" to-layer="267" to-port="0" />
+		<edge from-layer="263" from-port="0" to-layer="267" to-port="1" />
+		<edge from-layer="264" from-port="0" to-layer="267" to-port="2" />
+		<edge from-layer="265" from-port="0" to-layer="267" to-port="3" />
+		<edge from-layer="266" from-port="0" to-layer="267" to-port="4" />
+		<edge from-layer="267" from-port="5" to-layer="282" to-port="0" />
+		<edge from-layer="268" from-port="0" to-layer="269" to-port="0" />
+		<edge from-layer="269" from-port="1" to-layer="271" to-port="0" />
+		<edge from-layer="270" from-port="0" to-layer="271" to-port="1" />
+		<edge from-layer="271" from-port="2" to-layer="272" to-port="1" />
+		<edge from-layer="272" from-port="2" to-layer="274" to-port="0" />
+		<edge from-layer="273" from-port="0" to-layer="274" to-port="1" />
+		<edge from-layer="274" from-port="2" to-layer="276" to-port="0" />
+		<edge from-layer="275" from-port="0" to-layer="276" to-port="1" />
+		<edge from-layer="276" from-port="2" to-layer="281" to-port="0" />
+		<edge from-layer="277" from-port="0" to-layer="281" to-port="1" />
+		<edge from-layer="278" from-port="0" to-layer="281" to-port="2" />
+		<edge from-layer="279" from-port="0" to-layer="281" to-port="3" />
+		<edge from-layer="280" from-port="0" to-layer="281" to-port="4" />
+		<edge from-layer="281" from-port="5" to-layer="282" to-port="1" />
+		<edge from-layer="282" from-port="2" to-layer="283" to-port="0" />
+		<edge from-layer="283" from-port="1" to-layer="288" to-port="0" />
+		<edge from-layer="284" from-port="0" to-layer="288" to-port="1" />
+		<edge from-layer="285" from-port="0" to-layer="288" to-port="2" />
+		<edge from-layer="286" from-port="0" to-layer="288" to-port="3" />
+		<edge from-layer="287" from-port="0" to-layer="288" to-port="4" />
+		<edge from-layer="288" from-port="5" to-layer="289" to-port="0" />
+		<edge from-layer="289" from-port="2" to-layer="294" to-port="0" />
+		<edge from-layer="290" from-port="0" to-layer="291" to-port="0" />
+		<edge from-layer="291" from-port="1" to-layer="293" to-port="0" />
+		<edge from-layer="292" from-port="0" to-layer="293" to-port="1" />
+		<edge from-layer="293" from-port="2" to-layer="294" to-port="1" />
+		<edge from-layer="294" from-port="2" to-layer="296" to-port="0" />
+		<edge from-layer="295" from-port="0" to-layer="296" to-port="1" />
+		<edge from-layer="296" from-port="2" to-layer="297" to-port="0" />
+		<edge from-layer="297" from-port="1" to-layer="302" to-port="0" />
+		<edge from-layer="298" from-port="0" to-layer="302" to-port="1" />
+		<edge from-layer="299" from-port="0" to-layer="302" to-port="2" />
+		<edge from-layer="300" from-port="0" to-layer="302" to-port="3" />
+		<edge from-layer="301" from-port="0" to-layer="302" to-port="4" />
+		<edge from-layer="302" from-port="5" to-layer="307" to-port="0" />
+		<edge from-layer="302" from-port="5" to-layer="379" to-port="0" />
+		<edge from-layer="303" from-port="0" to-layer="304" to-port="0" />
+		<edge from-layer="304" from-port="1" to-layer="306" to-port="0" />
+		<edge from-layer="305" from-port="0" to-layer="306" to-port="1" />
+		<edge from-layer="306" from-port="2" to-layer="307" to-port="1" />
+		<edge from-layer="307" from-port="2" to-layer="312" to-port="0" />
+		<edge from-layer="308" from-port="0" to-layer="312" to-port="1" />
+		<edge from-layer="309" from-port="0" to-layer="312" to-port="2" />
+		<edge from-layer="310" from-port="0" to-layer="312" to-port="3" />
+		<edge from-layer="311" from-port="0" to-layer="312" to-port="4" />
+		<edge from-layer="312" from-port="5" to-layer="313" to-port="1" />
+		<edge from-layer="313" from-port="2" to-layer="318" to-port="0" />
+		<edge from-layer="314" from-port="0" to-layer="318" to-port="1" />
+		<edge from-layer="315" from-port="0" to-layer="318" to-port="2" />
+		<edge from-layer="316" from-port="0" to-layer="318" to-port="3" />
+		<edge from-layer="317" from-port="0" to-layer="318" to-port="4" />
+		<edge from-layer="318" from-port="5" to-layer="1159" to-port="0" />
+		<edge from-layer="319" from-port="0" to-layer="320" to-port="0" />
+		<edge from-layer="320" from-port="1" to-layer="322" to-port="0" />
+		<edge from-layer="321" from-port="0" to-layer="322" to-port="1" />
+		<edge from-layer="322" from-port="2" to-layer="323" to-port="1" />
+		<edge from-layer="323" from-port="2" to-layer="325" to-port="0" />
+		<edge from-layer="324" from-port="0" to-layer="325" to-port="1" />
+		<edge from-layer="325" from-port="2" to-layer="326" to-port="1" />
+		<edge from-layer="326" from-port="2" to-layer="327" to-port="1" />
+		<edge from-layer="327" from-port="2" to-layer="332" to-port="0" />
+		<edge from-layer="328" from-port="0" to-layer="332" to-port="1" />
+		<edge from-layer="329" from-port="0" to-layer="332" to-port="2" />
+		<edge from-layer="330" from-port="0" to-layer="332" to-port="3" />
+		<edge from-layer="331" from-port="0" to-layer="332" to-port="4" />
+		<edge from-layer="332" from-port="5" to-layer="337" to-port="0" />
+		<edge from-layer="333" from-port="0" to-layer="334" to-port="0" />
+		<edge from-layer="334" from-port="1" to-layer="336" to-port="0" />
+		<edge from-layer="335" from-port="0" to-layer="336" to-port="1" />
+		<edge from-layer="336" from-port="2" to-layer="337" to-port="1" />
+		<edge from-layer="337" from-port="2" to-layer="339" to-port="0" />
+		<edge from-layer="338" from-port="0" to-layer="339" to-port="1" />
+		<edge from-layer="339" from-port="2" to-layer="340" to-port="1" />
+		<edge from-layer="340" from-port="2" to-layer="341" to-port="1" />
+		<edge from-layer="341" from-port="2" to-layer="346" to-port="0" />
 		<edge from-layer="342" from-port="0" to-layer="346" to-port="1" />
 		<edge from-layer="343" from-port="0" to-layer="346" to-port="2" />
 		<edge from-layer="344" from-port="0" to-layer="346" to-port="3" />
 		<edge from-layer="345" from-port="0" to-layer="346" to-port="4" />
-		<edge from-layer="346" from-port="5" to-layer="765" to-port="0" />
-		<edge from-layer="346" from-port="5" to-layer="449" to-port="0" />
 		<edge from-layer="346" from-port="5" to-layer="351" to-port="0" />
 		<edge from-layer="347" from-port="0" to-layer="348" to-port="0" />
 		<edge from-layer="348" from-port="1" to-layer="350" to-port="0" />
 		<edge from-layer="349" from-port="0" to-layer="350" to-port="1" />
 		<edge from-layer="350" from-port="2" to-layer="351" to-port="1" />
-		<edge from-layer="351" from-port="2" to-layer="356" to-port="0" />
-		<edge from-layer="352" from-port="0" to-layer="356" to-port="1" />
-		<edge from-layer="353" from-port="0" to-layer="356" to-port="2" />
-		<edge from-layer="354" from-port="0" to-layer="356" to-port="3" />
-		<edge from-layer="355" from-port="0" to-layer="356" to-port="4" />
-		<edge from-layer="356" from-port="5" to-layer="357" to-port="1" />
-		<edge from-layer="357" from-port="2" to-layer="362" to-port="0" />
-		<edge from-layer="358" from-port="0" to-layer="362" to-port="1" />
-		<edge from-layer="359" from-port="0" to-layer="362" to-port="2" />
-		<edge from-layer="360" from-port="0" to-layer="362" to-port="3" />
-		<edge from-layer="361" from-port="0" to-layer="362" to-port="4" />
-		<edge from-layer="362" from-port="5" to-layer="403" to-port="0" />
-		<edge from-layer="362" from-port="5" to-layer="367" to-port="0" />
-		<edge from-layer="363" from-port="0" to-layer="364" to-port="0" />
-		<edge from-layer="364" from-port="1" to-layer="366" to-port="0" />
-		<edge from-layer="365" from-port="0" to-layer="366" to-port="1" />
-		<edge from-layer="366" from-port="2" to-layer="367" to-port="1" />
-		<edge from-layer="367" from-port="2" to-layer="369" to-port="0" />
-		<edge from-layer="368" from-port="0" to-layer="369" to-port="1" />
-		<edge from-layer="369" from-port="2" to-layer="370" to-port="1" />
-		<edge from-layer="370" from-port="2" to-layer="371" to-port="1" />
-		<edge from-layer="371" from-port="2" to-layer="376" to-port="0" />
-		<edge from-layer="372" from-port="0" to-layer="376" to-port="1" />
-		<edge from-layer="373" from-port="0" to-layer="376" to-port="2" />
-		<edge from-layer="374" from-port="0" to-layer="376" to-port="3" />
-		<edge from-layer="375" from-port="0" to-layer="376" to-port="4" />
-		<edge from-layer="376" from-port="5" to-layer="381" to-port="0" />
-		<edge from-layer="377" from-port="0" to-layer="378" to-port="0" />
-		<edge from-layer="378" from-port="1" to-layer="380" to-port="0" />
-		<edge from-layer="379" from-port="0" to-layer="380" to-port="1" />
-		<edge from-layer="380" from-port="2" to-layer="381" to-port="1" />
-		<edge from-layer="381" from-port="2" to-layer="383" to-port="0" />
-		<edge from-layer="382" from-port="0" to-layer="383" to-port="1" />
-		<edge from-layer="383" from-port="2" to-layer="384" to-port="1" />
-		<edge from-layer="384" from-port="2" to-layer="385" to-port="1" />
-		<edge from-layer="385" from-port="2" to-layer="390" to-port="0" />
-		<edge from-layer="386" from-port="0" to-layer="390" to-port="1" />
-		<edge from-layer="387" from-port="0" to-layer="390" to-port="2" />
-		<edge from-layer="388" from-port="0" to-layer="390" to-port="3" />
-		<edge from-layer="389" from-port="0" to-layer="390" to-port="4" />
-		<edge from-layer="390" from-port="5" to-layer="395" to-port="0" />
-		<edge from-layer="391" from-port="0" to-layer="392" to-port="0" />
-		<edge from-layer="392" from-port="1" to-layer="394" to-port="0" />
-		<edge from-layer="393" from-port="0" to-layer="394" to-port="1" />
-		<edge from-layer="394" from-port="2" to-layer="395" to-port="1" />
-		<edge from-layer="395" from-port="2" to-layer="397" to-port="0" />
-		<edge from-layer="396" from-port="0" to-layer="397" to-port="1" />
-		<edge from-layer="397" from-port="2" to-layer="402" to-port="0" />
-		<edge from-layer="398" from-port="0" to-layer="402" to-port="1" />
-		<edge from-layer="399" from-port="0" to-layer="402" to-port="2" />
-		<edge from-layer="400" from-port="0" to-layer="402" to-port="3" />
-		<edge from-layer="401" from-port="0" to-layer="402" to-port="4" />
-		<edge from-layer="402" from-port="5" to-layer="403" to-port="1" />
-		<edge from-layer="403" from-port="2" to-layer="408" to-port="0" />
-		<edge from-layer="404" from-port="0" to-layer="408" to-port="1" />
-		<edge from-layer="405" from-port="0" to-layer="408" to-port="2" />
-		<edge from-layer="406" from-port="0" to-layer="408" to-port="3" />
-		<edge from-layer="407" from-port="0" to-layer="408" to-port="4" />
-		<edge from-layer="408" from-port="5" to-layer="413" to-port="0" />
-		<edge from-layer="408" from-port="5" to-layer="465" to-port="0" />
-		<edge from-layer="409" from-port="0" to-layer="410" to-port="0" />
-		<edge from-layer="410" from-port="1" to-layer="412" to-port="0" />
-		<edge from-layer="411" from-port="0" to-layer="412" to-port="1" />
-		<edge from-layer="412" from-port="2" to-layer="413" to-port="1" />
-		<edge from-layer="413" from-port="2" to-layer="415" to-port="0" />
-		<edge from-layer="414" from-port="0" to-layer="415" to-port="1" />
-		<edge from-layer="415" from-port="2" to-layer="420" to-port="0" />
-		<edge from-layer="416" from-port="0" to-layer="420" to-port="1" />
-		<edge from-layer="417" from-port="0" to-layer="420" to-port="2" />
-		<edge from-layer="418" from-port="0" to-layer="420" to-port="3" />
-		<edge from-layer="419" from-port="0" to-layer="420" to-port="4" />
-		<edge from-layer="420" from-port="5" to-layer="439" to-port="0" />
-		<edge from-layer="421" from-port="1" to-layer="426" to-port="0" />
-		<edge from-layer="422" from-port="0" to-layer="426" to-port="1" />
-		<edge from-layer="423" from-port="0" to-layer="426" to-port="2" />
-		<edge from-layer="424" from-port="0" to-layer="426" to-port="3" />
-		<edge from-layer="425" from-port="0" to-layer="426" to-port="4" />
-		<edge from-layer="426" from-port="5" to-layer="431" to-port="0" />
-		<edge from-layer="427" from-port="0" to-layer="428" to-port="0" />
-		<edge from-layer="428" from-port="1" to-layer="430" to-port="0" />
-		<edge from-layer="429" from-port="0" to-layer="430" to-port="1" />
-		<edge from-layer="430" from-port="2" to-layer="431" to-port="1" />
-		<edge from-layer="431" from-port="2" to-layer="433" to-port="0" />
-		<edge from-layer="432" from-port="0" to-layer="433" to-port="1" />
-		<edge from-layer="433" from-port="2" to-layer="438" to-port="0" />
-		<edge from-layer="434" from-port="0" to-layer="438" to-port="1" />
-		<edge from-layer="435" from-port="0" to-layer="438" to-port="2" />
-		<edge from-layer="436" from-port="0" to-layer="438" to-port="3" />
-		<edge from-layer="437" from-port="0" to-layer="438" to-port="4" />
-		<edge from-layer="438" from-port="5" to-layer="439" to-port="1" />
-		<edge from-layer="439" from-port="2" to-layer="444" to-port="0" />
-		<edge from-layer="440" from-port="0" to-layer="444" to-port="1" />
-		<edge from-layer="441" from-port="0" to-layer="444" to-port="2" />
-		<edge from-layer="442" from-port="0" to-layer="444" to-port="3" />
-		<edge from-layer="443" from-port="0" to-layer="444" to-port="4" />
-		<edge from-layer="444" from-port="5" to-layer="455" to-port="0" />
-		<edge from-layer="445" from-port="0" to-layer="446" to-port="0" />
-		<edge from-layer="446" from-port="1" to-layer="448" to-port="0" />
-		<edge from-layer="447" from-port="0" to-layer="448" to-port="1" />
-		<edge from-layer="448" from-port="2" to-layer="449" to-port="1" />
-		<edge from-layer="449" from-port="2" to-layer="454" to-port="0" />
-		<edge from-layer="450" from-port="0" to-layer="454" to-port="1" />
-		<edge from-layer="451" from-port="0" to-layer="454" to-port="2" />
-		<edge from-layer="452" from-port="0" to-layer="454" to-port="3" />
-		<edge from-layer="453" from-port="0" to-layer="454" to-port="4" />
-		<edge from-layer="454" from-port="5" to-layer="455" to-port="1" />
-		<edge from-layer="455" from-port="2" to-layer="460" to-port="0" />
-		<edge from-layer="456" from-port="0" to-layer="460" to-port="1" />
-		<edge from-layer="457" from-port="0" to-layer="460" to-port="2" />
-		<edge from-layer="458" from-port="0" to-layer="460" to-port="3" />
-		<edge from-layer="459" from-port="0" to-layer="460" to-port="4" />
-		<edge from-layer="460" from-port="5" to-layer="1069" to-port="0" />
-		<edge from-layer="461" from-port="0" to-layer="462" to-port="0" />
-		<edge from-layer="462" from-port="1" to-layer="464" to-port="0" />
-		<edge from-layer="463" from-port="0" to-layer="464" to-port="1" />
-		<edge from-layer="464" from-port="2" to-layer="465" to-port="1" />
-		<edge from-layer="465" from-port="2" to-layer="467" to-port="0" />
-		<edge from-layer="466" from-port="0" to-layer="467" to-port="1" />
-		<edge from-layer="467" from-port="2" to-layer="468" to-port="1" />
-		<edge from-layer="468" from-port="2" to-layer="469" to-port="1" />
-		<edge from-layer="469" from-port="2" to-layer="474" to-port="0" />
-		<edge from-layer="470" from-port="0" to-layer="474" to-port="1" />
-		<edge from-layer="471" from-port="0" to-layer="474" to-port="2" />
-		<edge from-layer="472" from-port="0" to-layer="474" to-port="3" />
-		<edge from-layer="473" from-port="0" to-layer="474" to-port="4" />
-		<edge from-layer="474" from-port="5" to-layer="479" to-port="0" />
-		<edge from-layer="475" from-port="0" to-layer="476" to-port="0" />
-		<edge from-layer="476" from-port="1" to-layer="478" to-port="0" />
-		<edge from-layer="477" from-port="0" to-layer="478" to-port="1" />
-		<edge from-layer="478" from-port="2" to-layer="479" to-port="1" />
-		<edge from-layer="479" from-port="2" to-layer="481" to-port="0" />
-		<edge from-layer="480" from-port="0" to-layer="481" to-port="1" />
-		<edge from-layer="481" from-port="2" to-layer="482" to-port="1" />
-		<edge from-layer="482" from-port="2" to-layer="483" to-port="1" />
-		<edge from-layer="483" from-port="2" to-layer="488" to-port="0" />
-		<edge from-layer="484" from-port="0" to-layer="488" to-port="1" />
-		<edge from-layer="485" from-port="0" to-layer="488" to-port="2" />
-		<edge from-layer="486" from-port="0" to-layer="488" to-port="3" />
-		<edge from-layer="487" from-port="0" to-layer="488" to-port="4" />
-		<edge from-layer="488" from-port="5" to-layer="493" to-port="0" />
-		<edge from-layer="489" from-port="0" to-layer="490" to-port="0" />
-		<edge from-layer="490" from-port="1" to-layer="492" to-port="0" />
-		<edge from-layer="491" from-port="0" to-layer="492" to-port="1" />
-		<edge from-layer="492" from-port="2" to-layer="493" to-port="1" />
-		<edge from-layer="493" from-port="2" to-layer="495" to-port="0" />
-		<edge from-layer="494" from-port="0" to-layer="495" to-port="1" />
-		<edge from-layer="495" from-port="2" to-layer="500" to-port="0" />
-		<edge from-layer="496" from-port="0" to-layer="500" to-port="1" />
-		<edge from-layer="497" from-port="0" to-layer="500" to-port="2" />
-		<edge from-layer="498" from-port="0" to-layer="500" to-port="3" />
-		<edge from-layer="499" from-port="0" to-layer="500" to-port="4" />
-		<edge from-layer="500" from-port="5" to-layer="505" to-port="0" />
-		<edge from-layer="500" from-port="5" to-layer="541" to-port="0" />
-		<edge from-layer="501" from-port="0" to-layer="502" to-port="0" />
-		<edge from-layer="502" from-port="1" to-layer="504" to-port="0" />
-		<edge from-layer="503" from-port="0" to-layer="504" to-port="1" />
-		<edge from-layer="504" from-port="2" to-layer="505" to-port="1" />
-		<edge from-layer="505" from-port="2" to-layer="507" to-port="0" />
-		<edge from-layer="506" from-port="0" to-layer="507" to-port="1" />
-		<edge from-layer="507" from-port="2" to-layer="508" to-port="1" />
+		<edge from-layer="351" from-port="2" to-layer="353" to-port="0" />
+		<edge from-layer="352" from-port="0" to-layer="353" to-port="1" />
+		<edge from-layer="353" from-port="2" to-layer="358" to-port="0" />
+		<edge from-layer="354" from-port="0" to-layer="358" to-port="1" />
+		<edge from-layer="355" from-port="0" to-layer="358" to-port="2" />
+		<edge from-layer="356" from-port="0" to-layer="358" to-port="3" />
+		<edge from-layer="357" from-port="0" to-layer="358" to-port="4" />
+		<edge from-layer="358" from-port="5" to-layer="369" to-port="0" />
+		<edge from-layer="359" from-port="0" to-layer="360" to-port="0" />
+		<edge from-layer="360" from-port="1" to-layer="362" to-port="0" />
+		<edge from-layer="361" from-port="0" to-layer="362" to-port="1" />
+		<edge from-layer="362" from-port="2" to-layer="363" to-port="1" />
+		<edge from-layer="363" from-port="2" to-layer="368" to-port="0" />
+		<edge from-layer="364" from-port="0" to-layer="368" to-port="1" />
+		<edge from-layer="365" from-port="0" to-layer="368" to-port="2" />
+		<edge from-layer="366" from-port="0" to-layer="368" to-port="3" />
+		<edge from-layer="367" from-port="0" to-layer="368" to-port="4" />
+		<edge from-layer="368" from-port="5" to-layer="369" to-port="1" />
+		<edge from-layer="369" from-port="2" to-layer="374" to-port="0" />
+		<edge from-layer="370" from-port="0" to-layer="374" to-port="1" />
+		<edge from-layer="371" from-port="0" to-layer="374" to-port="2" />
+		<edge from-layer="372" from-port="0" to-layer="374" to-port="3" />
+		<edge from-layer="373" from-port="0" to-layer="374" to-port="4" />
+		<edge from-layer="374" from-port="5" to-layer="398" to-port="0" />
+		<edge from-layer="375" from-port="0" to-layer="376" to-port="0" />
+		<edge from-layer="376" from-port="1" to-layer="378" to-port="0" />
+		<edge from-layer="377" from-port="0" to-layer="378" to-port="1" />
+		<edge from-layer="378" from-port="2" to-layer="379" to-port="1" />
+		<edge from-layer="379" from-port="2" to-layer="381" to-port="0" />
+		<edge from-layer="380" from-port="0" to-layer="381" to-port="1" />
+		<edge from-layer="381" from-port="2" to-layer="382" to-port="0" />
+		<edge from-layer="382" from-port="1" to-layer="387" to-port="0" />
+		<edge from-layer="383" from-port="0" to-layer="387" to-port="1" />
+		<edge from-layer="384" from-port="0" to-layer="387" to-port="2" />
+		<edge from-layer="385" from-port="0" to-layer="387" to-port="3" />
+		<edge from-layer="386" from-port="0" to-layer="387" to-port="4" />
+		<edge from-layer="387" from-port="5" to-layer="806" to-port="0" />
+		<edge from-layer="387" from-port="5" to-layer="392" to-port="0" />
+		<edge from-layer="387" from-port="5" to-layer="490" to-port="0" />
+		<edge from-layer="388" from-port="0" to-layer="389" to-port="0" />
+		<edge from-layer="389" from-port="1" to-layer="391" to-port="0" />
+		<edge from-layer="390" from-port="0" to-layer="391" to-port="1" />
+		<edge from-layer="391" from-port="2" to-layer="392" to-port="1" />
+		<edge from-layer="392" from-port="2" to-layer="397" to-port="0" />
+		<edge from-layer="393" from-port="0" to-layer="397" to-port="1" />
+		<edge from-layer="394" from-port="0" to-layer="397" to-port="2" />
+		<edge from-layer="395" from-port="0" to-layer="397" to-port="3" />
+		<edge from-layer="396" from-port="0" to-layer="397" to-port="4" />
+		<edge from-layer="397" from-port="5" to-layer="398" to-port="1" />
+		<edge from-layer="398" from-port="2" to-layer="403" to-port="0" />
+		<edge from-layer="399" from-port="0" to-layer="403" to-port="1" />
+		<edge from-layer="400" from-port="0" to-layer="403" to-port="2" />
+		<edge from-layer="401" from-port="0" to-layer="403" to-port="3" />
+		<edge from-layer="402" from-port="0" to-layer="403" to-port="4" />
+		<edge from-layer="403" from-port="5" to-layer="444" to-port="0" />
+		<edge from-layer="403" from-port="5" to-layer="408" to-port="0" />
+		<edge from-layer="404" from-port="0" to-layer="405" to-port="0" />
+		<edge from-layer="405" from-port="1" to-layer="407" to-port="0" />
+		<edge from-layer="406" from-port="0" to-layer="407" to-port="1" />
+		<edge from-layer="407" from-port="2" to-layer="408" to-port="1" />
+		<edge from-layer="408" from-port="2" to-layer="410" to-port="0" />
+		<edge from-layer="409" from-port="0" to-layer="410" to-port="1" />
+		<edge from-layer="410" from-port="2" to-layer="411" to-port="1" />
+		<edge from-layer="411" from-port="2" to-layer="412" to-port="1" />
+		<edge from-layer="412" from-port="2" to-layer="417" to-port="0" />
+		<edge from-layer="413" from-port="0" to-layer="417" to-port="1" />
+		<edge from-layer="414" from-port="0" to-layer="417" to-port="2" />
+		<edge from-layer="415" from-port="0" to-layer="417" to-port="3" />
+		<edge from-layer="416" from-port="0" to-layer="417" to-port="4" />
+		<edge from-layer="417" from-port="5" to-layer="422" to-port="0" />
+		<edge from-layer="418" from-port="0" to-layer="419" to-port="0" />
+		<edge from-layer="419" from-port="1" to-layer="421" to-port="0" />
+		<edge from-layer="420" from-port="0" to-layer="421" to-port="1" />
+		<edge from-layer="421" from-port="2" to-layer="422" to-port="1" />
+		<edge from-layer="422" from-port="2" to-layer="424" to-port="0" />
+		<edge from-layer="423" from-port="0" to-layer="424" to-port="1" />
+		<edge from-layer="424" from-port="2" to-layer="425" to-port="1" />
+		<edge from-layer="425" from-port="2" to-layer="426" to-port="1" />
+		<edge from-layer="426" from-port="2" to-layer="431" to-port="0" />
+		<edge from-layer="427" from-port="0" to-layer="431" to-port="1" />
+		<edge from-layer="428" from-port="0" to-layer="431" to-port="2" />
+		<edge from-layer="429" from-port="0" to-layer="431" to-port="3" />
+		<edge from-layer="430" from-port="0" to-layer="431" to-port="4" />
+		<edge from-layer="431" from-port="5" to-layer="436" to-port="0" />
+		<edge from-layer="432" from-port="0" to-layer="433" to-port="0" />
+		<edge from-layer="433" from-port="1" to-layer="435" to-port="0" />
+		<edge from-layer="434" from-port="0" to-layer="435" to-port="1" />
+		<edge from-layer="435" from-port="2" to-layer="436" to-port="1" />
+		<edge from-layer="436" from-port="2" to-layer="438" to-port="0" />
+		<edge from-layer="437" from-port="0" to-layer="438" to-port="1" />
+		<edge from-layer="438" from-port="2" to-layer="443" to-port="0" />
+		<edge from-layer="439" from-port="0" to-layer="443" to-port="1" />
+		<edge from-layer="440" from-port="0" to-layer="443" to-port="2" />
+		<edge from-layer="441" from-port="0" to-layer="443" to-port="3" />
+		<edge from-layer="442" from-port="0" to-layer="443" to-port="4" />
+		<edge from-layer="443" from-port="5" to-layer="444" to-port="1" />
+		<edge from-layer="444" from-port="2" to-layer="449" to-port="0" />
+		<edge from-layer="445" from-port="0" to-layer="449" to-port="1" />
+		<edge from-layer="446" from-port="0" to-layer="449" to-port="2" />
+		<edge from-layer="447" from-port="0" to-layer="449" to-port="3" />
+		<edge from-layer="448" from-port="0" to-layer="449" to-port="4" />
+		<edge from-layer="449" from-port="5" to-layer="506" to-port="0" />
+		<edge from-layer="449" from-port="5" to-layer="454" to-port="0" />
+		<edge from-layer="450" from-port="0" to-layer="451" to-port="0" />
+		<edge from-layer="451" from-port="1" to-layer="453" to-port="0" />
+		<edge from-layer="452" from-port="0" to-layer="453" to-port="1" />
+		<edge from-layer="453" from-port="2" to-layer="454" to-port="1" />
+		<edge from-layer="454" from-port="2" to-layer="456" to-port="0" />
+		<edge from-layer="455" from-port="0" to-layer="456" to-port="1" />
+		<edge from-layer="456" from-port="2" to-layer="461" to-port="0" />
+		<edge from-layer="457" from-port="0" to-layer="461" to-port="1" />
+		<edge from-layer="458" from-port="0" to-layer="461" to-port="2" />
+		<edge from-layer="459" from-port="0" to-layer="461" to-port="3" />
+		<edge from-layer="460" from-port="0" to-layer="461" to-port="4" />
+		<edge from-layer="461" from-port="5" to-layer="480" to-port="0" />
+		<edge from-layer="462" from-port="1" to-layer="467" to-port="0" />
+		<edge from-layer="463" from-port="0" to-layer="467" to-port="1" />
+		<edge from-layer="464" from-port="0" to-layer="467" to-port="2" />
+		<edge from-layer="465" from-port="0" to-layer="467" to-port="3" />
+		<edge from-layer="466" from-port="0" to-layer="467" to-port="4" />
+		<edge from-layer="467" from-port="5" to-layer="472" to-port="0" />
+		<edge from-layer="468" from-port="0" to-layer="469" to-port="0" />
+		<edge from-layer="469" from-port="1" to-layer="471" to-port="0" />
+		<edge from-layer="470" from-port="0" to-layer="471" to-port="1" />
+		<edge from-layer="471" from-port="2" to-layer="472" to-port="1" />
+		<edge from-layer="472" from-port="2" to-layer="474" to-port="0" />
+		<edge from-layer="473" from-port="0" to-layer="474" to-port="1" />
+		<edge from-layer="474" from-port="2" to-layer="479" to-port="0" />
+		<edge from-layer="475" from-port="0" to-layer="479" to-port="1" />
+		<edge from-layer="476" from-port="0" to-layer="479" to-port="2" />
+		<edge from-layer="477" from-port="0" to-layer="479" to-port="3" />
+		<edge from-layer="478" from-port="0" to-layer="479" to-port="4" />
+		<edge from-layer="479" from-port="5" to-layer="480" to-port="1" />
+		<edge from-layer="480" from-port="2" to-layer="485" to-port="0" />
+		<edge from-layer="481" from-port="0" to-layer="485" to-port="1" />
+		<edge from-layer="482" from-port="0" to-layer="485" to-port="2" />
+		<edge from-layer="483" from-port="0" to-layer="485" to-port="3" />
+		<edge from-layer="484" from-port="0" to-layer="485" to-port="4" />
+		<edge from-layer="485" from-port="5" to-layer="496" to-port="0" />
+		<edge from-layer="486" from-port="0" to-layer="487" to-port="0" />
+		<edge from-layer="487" from-port="1" to-layer="489" to-port="0" />
+		<edge from-layer="488" from-port="0" to-layer="489" to-port="1" />
+		<edge from-layer="489" from-port="2" to-layer="490" to-port="1" />
+		<edge from-layer="490" from-port="2" to-layer="495" to-port="0" />
+		<edge from-layer="491" from-port="0" to-layer="495" to-port="1" />
+		<edge from-layer="492" from-port="0" to-layer="495" to-port="2" />
+		<edge from-layer="493" from-port="0" to-layer="495" to-port="3" />
+		<edge from-layer="494" from-port="0" to-layer="495" to-port="4" />
+		<edge from-layer="495" from-port="5" to-layer="496" to-port="1" />
+		<edge from-layer="496" from-port="2" to-layer="501" to-port="0" />
+		<edge from-layer="497" from-port="0" to-layer="501" to-port="1" />
+		<edge from-layer="498" from-port="0" to-layer="501" to-port="2" />
+		<edge from-layer="499" from-port="0" to-layer="501" to-port="3" />
+		<edge from-layer="500" from-port="0" to-layer="501" to-port="4" />
+		<edge from-layer="501" from-port="5" to-layer="1110" to-port="0" />
+		<edge from-layer="502" from-port="0" to-layer="503" to-port="0" />
+		<edge from-layer="503" from-port="1" to-layer="505" to-port="0" />
+		<edge from-layer="504" from-port="0" to-layer="505" to-port="1" />
+		<edge from-layer="505" from-port="2" to-layer="506" to-port="1" />
+		<edge from-layer="506" from-port="2" to-layer="508" to-port="0" />
+		<edge from-layer="507" from-port="0" to-layer="508" to-port="1" />
 		<edge from-layer="508" from-port="2" to-layer="509" to-port="1" />
-		<edge from-layer="509" from-port="2" to-layer="514" to-port="0" />
-		<edge from-layer="510" from-port="0" to-layer="514" to-port="1" />
-		<edge from-layer="511" from-port="0" to-layer="514" to-port="2" />
-		<edge from-layer="512" from-port="0" to-layer="514" to-port="3" />
-		<edge from-layer="513" from-port="0" to-layer="514" to-port="4" />
-		<edge from-layer="514" from-port="5" to-layer="519" to-port="0" />
-		<edge from-layer="515" from-port="0" to-layer="516" to-port="0" />
-		<edge from-layer="516" from-port="1" to-layer="518" to-port="0" />
-		<edge from-layer="517" from-port="0" to-layer="518" to-port="1" />
-		<edge from-layer="518" from-port="2" to-layer="519" to-port="1" />
-		<edge from-layer="519" from-port="2" to-layer="521" to-port="0" />
-		<edge from-layer="520" from-port="0" to-layer="521" to-port="1" />
-		<edge from-layer="521" from-port="2" to-layer="522" to-port="1" />
+		<edge from-layer="509" from-port="2" to-layer="510" to-port="1" />
+		<edge from-layer="510" from-port="2" to-layer="515" to-port="0" />
+		<edge from-layer="511" from-port="0" to-layer="515" to-port="1" />
+		<edge from-layer="512" from-port="0" to-layer="515" to-port="2" />
+		<edge from-layer="513" from-port="0" to-layer="515" to-port="3" />
+		<edge from-layer="514" from-port="0" to-layer="515" to-port="4" />
+		<edge from-layer="515" from-port="5" to-layer="520" to-port="0" />
+		<edge from-layer="516" from-port="0" to-layer="517" to-port="0" />
+		<edge from-layer="517" from-port="1" to-layer="519" to-port="0" />
+		<edge from-layer="518" from-port="0" to-layer="519" to-port="1" />
+		<edge from-layer="519" from-port="2" to-layer="520" to-port="1" />
+		<edge from-layer="520" from-port="2" to-layer="522" to-port="0" />
+		<edge from-layer="521" from-port="0" to-layer="522" to-port="1" />
 		<edge from-layer="522" from-port="2" to-layer="523" to-port="1" />
-		<edge from-layer="523" from-port="2" to-layer="528" to-port="0" />
-		<edge from-layer="524" from-port="0" to-layer="528" to-port="1" />
-		<edge from-layer="525" from-port="0" to-layer="528" to-port="2" />
-		<edge from-layer="526" from-port="0" to-layer="528" to-port="3" />
-		<edge from-layer="527" from-port="0" to-layer="528" to-port="4" />
-		<edge from-layer="528" from-port="5" to-layer="533" to-port="0" />
-		<edge from-layer="529" from-port="0" to-layer="530" to-port="0" />
-		<edge from-layer="530" from-port="1" to-layer="532" to-port="0" />
-		<edge from-layer="531" from-port="0" to-layer="532" to-port="1" />
-		<edge from-layer="532" from-port="2" to-layer="533" to-port="1" />
-		<edge from-layer="533" from-port="2" to-layer="535" to-port="0" />
-		<edge from-layer="534" from-port="0" to-layer="535" to-port="1" />
-		<edge from-layer="535" from-port="2" to-layer="540" to-port="0" />
-		<edge from-layer="536" from-port="0" to-layer="540" to-port="1" />
-		<edge from-layer="537" from-port="0" to-layer="540" to-port="2" />
-		<edge from-layer="538" from-port="0" to-layer="540" to-port="3" />
-		<edge from-layer="539" from-port="0" to-layer="540" to-port="4" />
-		<edge from-layer="540" from-port="5" to-layer="541" to-port="1" />
-		<edge from-layer="541" from-port="2" to-layer="546" to-port="0" />
-		<edge from-layer="542" from-port="0" to-layer="546" to-port="1" />
-		<edge from-layer="543" from-port="0" to-layer="546" to-port="2" />
-		<edge from-layer="544" from-port="0" to-layer="546" to-port="3" />
-		<edge from-layer="545" from-port="0" to-layer="546" to-port="4" />
-		<edge from-layer="546" from-port="5" to-layer="551" to-port="0" />
-		<edge from-layer="546" from-port="5" to-layer="587" to-port="0" />
-		<edge from-layer="547" from-port="0" to-layer="548" to-port="0" />
-		<edge from-layer="548" from-port="1" to-layer="550" to-port="0" />
-		<edge from-layer="549" from-port="0" to-layer="550" to-port="1" />
-		<edge from-layer="550" from-port="2" to-layer="551" to-port="1" />
-		<edge from-layer="551" from-port="2" to-layer="553" to-port="0" />
-		<edge from-layer="552" from-port="0" to-layer="553" to-port="1" />
-		<edge from-layer="553" from-port="2" to-layer="554" to-port="1" />
-		<edge from-layer="554" from-port="2" to-layer="555" to-port="1" />
-		<edge from-layer="555" from-port="2" to-layer="560" to-port="0" />
-		<edge from-layer="556" from-port="0" to-layer="560" to-port="1" />
-		<edge from-layer="557" from-port="0" to-layer="560" to-port="2" />
-		<edge from-layer="558" from-port="0" to-layer="560" to-port="3" />
-		<edge from-layer="559" from-port="0" to-layer="560" to-port="4" />
-		<edge from-layer="560" from-port="5" to-layer="565" to-port="0" />
-		<edge from-layer="561" from-port="0" to-layer="562" to-port="0" />
-		<edge from-layer="562" from-port="1" to-layer="564" to-port="0" />
-		<edge from-layer="563" from-port="0" to-layer="564" to-port="1" />
-		<edge from-layer="564" from-port="2" to-layer="565" to-port="1" />
-		<edge from-layer="565" from-port="2" to-layer="567" to-port="0" />
-		<edge from-layer="566" from-port="0" to-layer="567" to-port="1" />
-		<edge from-layer="567" from-port="2" to-layer="568" to-port="1" />
-		<edge from-layer="568" from-port="2" to-layer="569" to-port="1" />
-		<edge from-layer="569" from-port="2" to-layer="574" to-port="0" />
-		<edge from-layer="570" from-port="0" to-layer="574" to-port="1" />
-		<edge from-layer="571" from-port="0" to-layer="574" to-port="2" />
-		<edge from-layer="572" from-port="0" to-layer="574" to-port="3" />
-		<edge from-layer="573" from-port="0" to-layer="574" to-port="4" />
-		<edge from-layer="574" from-port="5" to-layer="579" to-port="0" />
-		<edge from-layer="575" from-port="0" to-layer="576" to-port="0" />
-		<edge from-layer="576" from-port="1" to-layer="578" to-port="0" />
-		<edge from-layer="577" from-port="0" to-layer="578" to-port="1" />
-		<edge from-layer="578" from-port="2" to-layer="579" to-port="1" />
-		<edge from-layer="579" from-port="2" to-layer="581" to-port="0" />
-		<edge from-layer="580" from-port="0" to-layer="581" to-port="1" />
-		<edge from-layer="581" from-port="2" to-layer="586" to-port="0" />
-		<edge from-layer="582" from-port="0" to-layer="586" to-port="1" />
-		<edge from-layer="583" from-port="0" to-layer="586" to-port="2" />
-		<edge from-layer="584" from-port="0" to-layer="586" to-port="3" />
-		<edge from-layer="585" from-port="0" to-layer="586" to-port="4" />
-		<edge from-layer="586" from-port="5" to-layer="587" to-port="1" />
-		<edge from-layer="587" from-port="2" to-layer="592" to-port="0" />
-		<edge from-layer="588" from-port="0" to-layer="592" to-port="1" />
-		<edge from-layer="589" from-port="0" to-layer="592" to-port="2" />
-		<edge from-layer="590" from-port="0" to-layer="592" to-port="3" />
-		<edge from-layer="591" from-port="0" to-layer="592" to-port="4" />
-		<edge from-layer="592" from-port="5" to-layer="597" to-port="0" />
-		<edge from-layer="593" from-port="0" to-layer="594" to-port="0" />
-		<edge from-layer="594" from-port="1" to-layer="596" to-port="0" />
-		<edge from-layer="595" from-port="0" to-layer="596" to-port="1" />
-		<edge from-layer="596" from-port="2" to-layer="597" to-port="1" />
-		<edge from-layer="597" from-port="2" to-layer="599" to-port="0" />
-		<edge from-layer="598" from-port="0" to-layer="599" to-port="1" />
-		<edge from-layer="599" from-port="2" to-layer="600" to-port="1" />
-		<edge from-layer="600" from-port="2" to-layer="601" to-port="1" />
-		<edge from-layer="601" from-port="2" to-layer="606" to-port="0" />
-		<edge from-layer="602" from-port="0" to-layer="606" to-port="1" />
-		<edge from-layer="603" from-port="0" to-layer="606" to-port="2" />
-		<edge from-layer="604" from-port="0" to-layer="606" to-port="3" />
-		<edge from-layer="605" from-port="0" to-layer="606" to-port="4" />
-		<edge from-layer="606" from-port="5" to-layer="611" to-port="0" />
-		<edge from-layer="607" from-port="0" to-layer="608" to-port="0" />
-		<edge from-layer="608" from-port="1" to-layer="610" to-port="0" />
-		<edge from-layer="609" from-port="0" to-layer="610" to-port="1" />
-		<edge from-layer="610" from-port="2" to-layer="611" to-port="1" />
-		<edge from-layer="611" from-port="2" to-layer="613" to-port="0" />
-		<edge from-layer="612" from-port="0" to-layer="613" to-port="1" />
-		<edge from-layer="613" from-port="2" to-layer="614" to-port="1" />
-		<edge from-layer="614" from-port="2" to-layer="615" to-port="1" />
-		<edge from-layer="615" from-port="2" to-layer="620" to-port="0" />
-		<edge from-layer="616" from-port="0" to-layer="620" to-port="1" />
-		<edge from-layer="617" from-port="0" to-layer="620" to-port="2" />
-		<edge from-layer="618" from-port="0" to-layer="620" to-port="3" />
-		<edge from-layer="619" from-port="0" to-layer="620" to-port="4" />
-		<edge from-layer="620" from-port="5" to-layer="625" to-port="0" />
-		<edge from-layer="621" from-port="0" to-layer="622" to-port="0" />
-		<edge from-layer="622" from-port="1" to-layer="624" to-port="0" />
-		<edge from-layer="623" from-port="0" to-layer="624" to-port="1" />
-		<edge from-layer="624" from-port="2" to-layer="625" to-port="1" />
-		<edge from-layer="625" from-port="2" to-layer="627" to-port="0" />
-		<edge from-layer="626" from-port="0" to-layer="627" to-port="1" />
-		<edge from-layer="627" from-port="2" to-layer="632" to-port="0" />
-		<edge from-layer="628" from-port="0" to-layer="632" to-port="1" />
-		<edge from-layer="629" from-port="0" to-layer="632" to-port="2" />
-		<edge from-layer="630" from-port="0" to-layer="632" to-port="3" />
-		<edge from-layer="631" from-port="0" to-layer="632" to-port="4" />
-		<edge from-layer="632" from-port="5" to-layer="673" to-port="0" />
-		<edge from-layer="632" from-port="5" to-layer="637" to-port="0" />
-		<edge from-layer="633" from-port="0" to-layer="634" to-port="0" />
-		<edge from-layer="634" from-port="1" to-layer="636" to-port="0" />
-		<edge from-layer="635" from-port="0" to-layer="636" to-port="1" />
-		<edge from-layer="636" from-port="2" to-layer="637" to-port="1" />
-		<edge from-layer="637" from-port="2" to-layer="639" to-port="0" />
-		<edge from-layer="638" from-port="0" to-layer="639" to-port="1" />
-		<edge from-layer="639" from-port="2" to-layer="640" to-port="1" />
+		<edge from-layer="523" from-port="2" to-layer="524" to-port="1" />
+		<edge from-layer="524" from-port="2" to-layer="529" to-port="0" />
+		<edge from-layer="525" from-port="0" to-layer="529" to-port="1" />
+		<edge from-layer="526" from-port="0" to-layer="529" to-port="2" />
+		<edge from-layer="527" from-port="0" to-layer="529" to-port="3" />
+		<edge from-layer="528" from-port="0" to-layer="529" to-port="4" />
+		<edge from-layer="529" from-port="5" to-layer="534" to-port="0" />
+		<edge from-layer="530" from-port="0" to-layer="531" to-port="0" />
+		<edge from-layer="531" from-port="1" to-layer="533" to-port="0" />
+		<edge from-layer="532" from-port="0" to-layer="533" to-port="1" />
+		<edge from-layer="533" from-port="2" to-layer="534" to-port="1" />
+		<edge from-layer="534" from-port="2" to-layer="536" to-port="0" />
+		<edge from-layer="535" from-port="0" to-layer="536" to-port="1" />
+		<edge from-layer="536" from-port="2" to-layer="541" to-port="0" />
+		<edge from-layer="537" from-port="0" to-layer="541" to-port="1" />
+		<edge from-layer="538" from-port="0" to-layer="541" to-port="2" />
+		<edge from-layer="539" from-port="0" to-layer="541" to-port="3" />
+		<edge from-layer="540" from-port="0" to-layer="541" to-port="4" />
+		<edge from-layer="541" from-port="5" to-layer="546" to-port="0" />
+		<edge from-layer="541" from-port="5" to-layer="582" to-port="0" />
+		<edge from-layer="542" from-port="0" to-layer="543" to-port="0" />
+		<edge from-layer="543" from-port="1" to-layer="545" to-port="0" />
+		<edge from-layer="544" from-port="0" to-layer="545" to-port="1" />
+		<edge from-layer="545" from-port="2" to-layer="546" to-port="1" />
+		<edge from-layer="546" from-port="2" to-layer="548" to-port="0" />
+		<edge from-layer="547" from-port="0" to-layer="548" to-port="1" />
+		<edge from-layer="548" from-port="2" to-layer="549" to-port="1" />
+		<edge from-layer="549" from-port="2" to-layer="550" to-port="1" />
+		<edge from-layer="550" from-port="2" to-layer="555" to-port="0" />
+		<edge from-layer="551" from-port="0" to-layer="555" to-port="1" />
+		<edge from-layer="552" from-port="0" to-layer="555" to-port="2" />
+		<edge from-layer="553" from-port="0" to-layer="555" to-port="3" />
+		<edge from-layer="554" from-port="0" to-layer="555" to-port="4" />
+		<edge from-layer="555" from-port="5" to-layer="560" to-port="0" />
+		<edge from-layer="556" from-port="0" to-layer="557" to-port="0" />
+		<edge from-layer="557" from-port="1" to-layer="559" to-port="0" />
+		<edge from-layer="558" from-port="0" to-layer="559" to-port="1" />
+		<edge from-layer="559" from-port="2" to-layer="560" to-port="1" />
+		<edge from-layer="560" from-port="2" to-layer="562" to-port="0" />
+		<edge from-layer="561" from-port="0" to-layer="562" to-port="1" />
+		<edge from-layer="562" from-port="2" to-layer="563" to-port="1" />
+		<edge from-layer="563" from-port="2" to-layer="564" to-port="1" />
+		<edge from-layer="564" from-port="2" to-layer="569" to-port="0" />
+		<edge from-layer="565" from-port="0" to-layer="569" to-port="1" />
+		<edge from-layer="566" from-port="0" to-layer="569" to-port="2" />
+		<edge from-layer="567" from-port="0" to-layer="569" to-port="3" />
+		<edge from-layer="568" from-port="0" to-layer="569" to-port="4" />
+		<edge from-layer="569" from-port="5" to-layer="574" to-port="0" />
+		<edge from-layer="570" from-port="0" to-layer="571" to-port="0" />
+		<edge from-layer="571" from-port="1" to-layer="573" to-port="0" />
+		<edge from-layer="572" from-port="0" to-layer="573" to-port="1" />
+		<edge from-layer="573" from-port="2" to-layer="574" to-port="1" />
+		<edge from-layer="574" from-port="2" to-layer="576" to-port="0" />
+		<edge from-layer="575" from-port="0" to-layer="576" to-port="1" />
+		<edge from-layer="576" from-port="2" to-layer="581" to-port="0" />
+		<edge from-layer="577" from-port="0" to-layer="581" to-port="1" />
+		<edge from-layer="578" from-port="0" to-layer="581" to-port="2" />
+		<edge from-layer="579" from-port="0" to-layer="581" to-port="3" />
+		<edge from-layer="580" from-port="0" to-layer="581" to-port="4" />
+		<edge from-layer="581" from-port="5" to-layer="582" to-port="1" />
+		<edge from-layer="582" from-port="2" to-layer="587" to-port="0" />
+		<edge from-layer="583" from-port="0" to-layer="587" to-port="1" />
+		<edge from-layer="584" from-port="0" to-layer="587" to-port="2" />
+		<edge from-layer="585" from-port="0" to-layer="587" to-port="3" />
+		<edge from-layer="586" from-port="0" to-layer="587" to-port="4" />
+		<edge from-layer="587" from-port="5" to-layer="628" to-port="0" />
+		<edge from-layer="587" from-port="5" to-layer="592" to-port="0" />
+		<edge from-layer="588" from-port="0" to-layer="589" to-port="0" />
+		<edge from-layer="589" from-port="1" to-layer="591" to-port="0" />
+		<edge from-layer="590" from-port="0" to-layer="591" to-port="1" />
+		<edge from-layer="591" from-port="2" to-layer="592" to-port="1" />
+		<edge from-layer="592" from-port="2" to-layer="594" to-port="0" />
+		<edge from-layer="593" from-port="0" to-layer="594" to-port="1" />
+		<edge from-layer="594" from-port="2" to-layer="595" to-port="1" />
+		<edge from-layer="595" from-port="2" to-layer="596" to-port="1" />
+		<edge from-layer="596" from-port="2" to-layer="601" to-port="0" />
+		<edge from-layer="597" from-port="0" to-layer="601" to-port="1" />
+		<edge from-layer="598" from-port="0" to-layer="601" to-port="2" />
+		<edge from-layer="599" from-port="0" to-layer="601" to-port="3" />
+		<edge from-layer="600" from-port="0" to-layer="601" to-port="4" />
+		<edge from-layer="601" from-port="5" to-layer="606" to-port="0" />
+		<edge from-layer="602" from-port="0" to-layer="603" to-port="0" />
+		<edge from-layer="603" from-port="1" to-layer="605" to-port="0" />
+		<edge from-layer="604" from-port="0" to-layer="605" to-port="1" />
+		<edge from-layer="605" from-port="2" to-layer="606" to-port="1" />
+		<edge from-layer="606" from-port="2" to-layer="608" to-port="0" />
+		<edge from-layer="607" from-port="0" to-layer="608" to-port="1" />
+		<edge from-layer="608" from-port="2" to-layer="609" to-port="1" />
+		<edge from-layer="609" from-port="2" to-layer="610" to-port="1" />
+		<edge from-layer="610" from-port="2" to-layer="615" to-port="0" />
+		<edge from-layer="611" from-port="0" to-layer="615" to-port="1" />
+		<edge from-layer="612" from-port="0" to-layer="615" to-port="2" />
+		<edge from-layer="613" from-port="0" to-layer="615" to-port="3" />
+		<edge from-layer="614" from-port="0" to-layer="615" to-port="4" />
+		<edge from-layer="615" from-port="5" to-layer="620" to-port="0" />
+		<edge from-layer="616" from-port="0" to-layer="617" to-port="0" />
+		<edge from-layer="617" from-port="1" to-layer="619" to-port="0" />
+		<edge from-layer="618" from-port="0" to-layer="619" to-port="1" />
+		<edge from-layer="619" from-port="2" to-layer="620" to-port="1" />
+		<edge from-layer="620" from-port="2" to-layer="622" to-port="0" />
+		<edge from-layer="621" from-port="0" to-layer="622" to-port="1" />
+		<edge from-layer="622" from-port="2" to-layer="627" to-port="0" />
+		<edge from-layer="623" from-port="0" to-layer="627" to-port="1" />
+		<edge from-layer="624" from-port="0" to-layer="627" to-port="2" />
+		<edge from-layer="625" from-port="0" to-layer="627" to-port="3" />
+		<edge from-layer="626" from-port="0" to-layer="627" to-port="4" />
+		<edge from-layer="627" from-port="5" to-layer="628" to-port="1" />
+		<edge from-layer="628" from-port="2" to-layer="633" to-port="0" />
+		<edge from-layer="629" from-port="0" to-layer="633" to-port="1" />
+		<edge from-layer="630" from-port="0" to-layer="633" to-port="2" />
+		<edge from-layer="631" from-port="0" to-layer="633" to-port="3" />
+		<edge from-layer="632" from-port="0" to-layer="633" to-port="4" />
+		<edge from-layer="633" from-port="5" to-layer="638" to-port="0" />
+		<edge from-layer="634" from-port="0" to-layer="635" to-port="0" />
+		<edge from-layer="635" from-port="1" to-layer="637" to-port="0" />
+		<edge from-layer="636" from-port="0" to-layer="637" to-port="1" />
+		<edge from-layer="637" from-port="2" to-layer="638" to-port="1" />
+		<edge from-layer="638" from-port="2" to-layer="640" to-port="0" />
+		<edge from-layer="639" from-port="0" to-layer="640" to-port="1" />
 		<edge from-layer="640" from-port="2" to-layer="641" to-port="1" />
-		<edge from-layer="641" from-port="2" to-layer="646" to-port="0" />
-		<edge from-layer="642" from-port="0" to-layer="646" to-port="1" />
-		<edge from-layer="643" from-port="0" to-layer="646" to-port="2" />
-		<edge from-layer="644" from-port="0" to-layer="646" to-port="3" />
-		<edge from-layer="645" from-port="0" to-layer="646" to-port="4" />
-		<edge from-layer="646" from-port="5" to-layer="651" to-port="0" />
-		<edge from-layer="647" from-port="0" to-layer="648" to-port="0" />
-		<edge from-layer="648" from-port="1" to-layer="650" to-port="0" />
-		<edge from-layer="649" from-port="0" to-layer="650" to-port="1" />
-		<edge from-layer="650" from-port="2" to-layer="651" to-port="1" />
-		<edge from-layer="651" from-port="2" to-layer="653" to-port="0" />
-		<edge from-layer="652" from-port="0" to-layer="653" to-port="1" />
-		<edge from-layer="653" from-port="2" to-layer="654" to-port="1" />
+		<edge from-layer="641" from-port="2" to-layer="642" to-port="1" />
+		<edge from-layer="642" from-port="2" to-layer="647" to-port="0" />
+		<edge from-layer="643" from-port="0" to-layer="647" to-port="1" />
+		<edge from-layer="644" from-port="0" to-layer="647" to-port="2" />
+		<edge from-layer="645" from-port="0" to-layer="647" to-port="3" />
+		<edge from-layer="646" from-port="0" to-layer="647" to-port="4" />
+		<edge from-layer="647" from-port="5" to-layer="652" to-port="0" />
+		<edge from-layer="648" from-port="0" to-layer="649" to-port="0" />
+		<edge from-layer="649" from-port="1" to-layer="651" to-port="0" />
+		<edge from-layer="650" from-port="0" to-layer="651" to-port="1" />
+		<edge from-layer="651" from-port="2" to-layer="652" to-port="1" />
+		<edge from-layer="652" from-port="2" to-layer="654" to-port="0" />
+		<edge from-layer="653" from-port="0" to-layer="654" to-port="1" />
 		<edge from-layer="654" from-port="2" to-layer="655" to-port="1" />
-		<edge from-layer="655" from-port="2" to-layer="660" to-port="0" />
-		<edge from-layer="656" from-port="0" to-layer="660" to-port="1" />
-		<edge from-layer="657" from-port="0" to-layer="660" to-port="2" />
-		<edge from-layer="658" from-port="0" to-layer="660" to-port="3" />
-		<edge from-layer="659" from-port="0" to-layer="660" to-port="4" />
-		<edge from-layer="660" from-port="5" to-layer="665" to-port="0" />
-		<edge from-layer="661" from-port="0" to-layer="662" to-port="0" />
-		<edge from-layer="662" from-port="1" to-layer="664" to-port="0" />
-		<edge from-layer="663" from-port="0" to-layer="664" to-port="1" />
-		<edge from-layer="664" from-port="2" to-layer="665" to-port="1" />
-		<edge from-layer="665" from-port="2" to-layer="667" to-port="0" />
-		<edge from-layer="666" from-port="0" to-layer="667" to-port="1" />
-		<edge from-layer="667" from-port="2" to-layer="672" to-port="0" />
-		<edge from-layer="668" from-port="0" to-layer="672" to-port="1" />
-		<edge from-layer="669" from-port="0" to-layer="672" to-port="2" />
-		<edge from-layer="670" from-port="0" to-layer="672" to-port="3" />
-		<edge from-layer="671" from-port="0" to-layer="672" to-port="4" />
-		<edge from-layer="672" from-port="5" to-layer="673" to-port="1" />
-		<edge from-layer="673" from-port="2" to-layer="678" to-port="0" />
-		<edge from-layer="674" from-port="0" to-layer="678" to-port="1" />
-		<edge from-layer="675" from-port="0" to-layer="678" to-port="2" />
-		<edge from-layer="676" from-port="0" to-layer="678" to-port="3" />
-		<edge from-layer="677" from-port="0" to-layer="678" to-port="4" />
-		<edge from-layer="678" from-port="5" to-layer="683" to-port="0" />
-		<edge from-layer="678" from-port="5" to-layer="719" to-port="0" />
-		<edge from-layer="679" from-port="0" to-layer="680" to-port="0" />
-		<edge from-layer="680" from-port="1" to-layer="682" to-port="0" />
-		<edge from-layer="681" from-port="0" to-layer="682" to-port="1" />
-		<edge from-layer="682" from-port="2" to-layer="683" to-port="1" />
-		<edge from-layer="683" from-port="2" to-layer="685" to-port="0" />
-		<edge from-layer="684" from-port="0" to-layer="685" to-port="1" />
-		<edge from-layer="685" from-port="2" to-layer="686" to-port="1" />
-		<edge from-layer="686" from-port="2" to-layer="687" to-port="1" />
-		<edge from-layer="687" from-port="2" to-layer="692" to-port="0" />
-		<edge from-layer="688" from-port="0" to-layer="692" to-port="1" />
-		<edge from-layer="689" from-port="0" to-layer="692" to-port="2" />
-		<edge from-layer="690" from-port="0" to-layer="692" to-port="3" />
-		<edge from-layer="691" from-port="0" to-layer="692" to-port="4" />
-		<edge from-layer="692" from-port="5" to-layer="697" to-port="0" />
-		<edge from-layer="693" from-port="0" to-layer="694" to-port="0" />
-		<edge from-layer="694" from-port="1" to-layer="696" to-port="0" />
-		<edge from-layer="695" from-port="0" to-layer="696" to-port="1" />
-		<edge from-layer="696" from-port="2" to-layer="697" to-port="1" />
-		<edge from-layer="697" from-port="2" to-layer="699" to-port="0" />
-		<edge from-layer="698" from-port="0" to-layer="699" to-port="1" />
-		<edge from-layer="699" from-port="2" to-layer="700" to-port="1" />
-		<edge from-layer="700" from-port="2" to-layer="701" to-port="1" />
-		<edge from-layer="701" from-port="2" to-layer="706" to-port="0" />
-		<edge from-layer="702" from-port="0" to-layer="706" to-port="1" />
-		<edge from-layer="703" from-port="0" to-layer="706" to-port="2" />
-		<edge from-layer="704" from-port="0" to-layer="706" to-port="3" />
-		<edge from-layer="705" from-port="0" to-layer="706" to-port="4" />
-		<edge from-layer="706" from-port="5" to-layer="711" to-port="0" />
-		<edge from-layer="707" from-port="0" to-layer="708" to-port="0" />
-		<edge from-layer="708" from-port="1" to-layer="710" to-port="0" />
-		<edge from-layer="709" from-port="0" to-layer="710" to-port="1" />
-		<edge from-layer="710" from-port="2" to-layer="711" to-port="1" />
-		<edge from-layer="711" from-port="2" to-layer="713" to-port="0" />
-		<edge from-layer="712" from-port="0" to-layer="713" to-port="1" />
-		<edge from-layer="713" from-port="2" to-layer="718" to-port="0" />
-		<edge from-layer="714" from-port="0" to-layer="718" to-port="1" />
-		<edge from-layer="715" from-port="0" to-layer="718" to-port="2" />
-		<edge from-layer="716" from-port="0" to-layer="718" to-port="3" />
-		<edge from-layer="717" from-port="0" to-layer="718" to-port="4" />
-		<edge from-layer="718" from-port="5" to-layer="719" to-port="1" />
-		<edge from-layer="719" from-port="2" to-layer="724" to-port="0" />
-		<edge from-layer="720" from-port="0" to-layer="724" to-port="1" />
-		<edge from-layer="721" from-port="0" to-layer="724" to-port="2" />
-		<edge from-layer="722" from-port="0" to-layer="724" to-port="3" />
-		<edge from-layer="723" from-port="0" to-layer="724" to-port="4" />
-		<edge from-layer="724" from-port="5" to-layer="794" to-port="0" />
-		<edge from-layer="724" from-port="5" to-layer="729" to-port="0" />
-		<edge from-layer="725" from-port="0" to-layer="726" to-port="0" />
-		<edge from-layer="726" from-port="1" to-layer="728" to-port="0" />
-		<edge from-layer="727" from-port="0" to-layer="728" to-port="1" />
-		<edge from-layer="728" from-port="2" to-layer="729" to-port="1" />
-		<edge from-layer="729" from-port="2" to-layer="731" to-port="0" />
-		<edge from-layer="730" from-port="0" to-layer="731" to-port="1" />
-		<edge from-layer="731" from-port="2" to-layer="736" to-port="0" />
-		<edge from-layer="732" from-port="0" to-layer="736" to-port="1" />
-		<edge from-layer="733" from-port="0" to-layer="736" to-port="2" />
-		<edge from-layer="734" from-port="0" to-layer="736" to-port="3" />
-		<edge from-layer="735" from-port="0" to-layer="736" to-port="4" />
-		<edge from-layer="736" from-port="5" to-layer="755" to-port="0" />
-		<edge from-layer="737" from-port="1" to-layer="742" to-port="0" />
-		<edge from-layer="738" from-port="0" to-layer="742" to-port="1" />
-		<edge from-layer="739" from-port="0" to-layer="742" to-port="2" />
-		<edge from-layer="740" from-port="0" to-layer="742" to-port="3" />
-		<edge from-layer="741" from-port="0" to-layer="742" to-port="4" />
-		<edge from-layer="742" from-port="5" to-layer="747" to-port="0" />
-		<edge from-layer="743" from-port="0" to-layer="744" to-port="0" />
-		<edge from-layer="744" from-port="1" to-layer="746" to-port="0" />
-		<edge from-layer="745" from-port="0" to-layer="746" to-port="1" />
-		<edge from-layer="746" from-port="2" to-layer="747" to-port="1" />
-		<edge from-layer="747" from-port="2" to-layer="749" to-port="0" />
-		<edge from-layer="748" from-port="0" to-layer="749" to-port="1" />
-		<edge from-layer="749" from-port="2" to-layer="754" to-port="0" />
-		<edge from-layer="750" from-port="0" to-layer="754" to-port="1" />
-		<edge from-layer="751" from-port="0" to-layer="754" to-port="2" />
-		<edge from-layer="752" from-port="0" to-layer="754" to-port="3" />
-		<edge from-layer="753" from-port="0" to-layer="754" to-port="4" />
-		<edge from-layer="754" from-port="5" to-layer="755" to-port="1" />
-		<edge from-layer="755" from-port="2" to-layer="760" to-port="0" />
-		<edge from-layer="756" from-port="0" to-layer="760" to-port="1" />
-		<edge from-layer="757" from-port="0" to-layer="760" to-port="2" />
-		<edge from-layer="758" from-port="0" to-layer="760" to-port="3" />
-		<edge from-layer="759" from-port="0" to-layer="760" to-port="4" />
-		<edge from-layer="760" from-port="5" to-layer="784" to-port="0" />
-		<edge from-layer="761" from-port="0" to-layer="762" to-port="0" />
-		<edge from-layer="762" from-port="1" to-layer="764" to-port="0" />
-		<edge from-layer="763" from-port="0" to-layer="764" to-port="1" />
-		<edge from-layer="764" from-port="2" to-layer="765" to-port="1" />
-		<edge from-layer="765" from-port="2" to-layer="767" to-port="0" />
-		<edge from-layer="766" from-port="0" to-layer="767" to-port="1" />
-		<edge from-layer="767" from-port="2" to-layer="768" to-port="0" />
-		<edge from-layer="768" from-port="1" to-layer="773" to-port="0" />
-		<edge from-layer="769" from-port="0" to-layer="773" to-port="1" />
-		<edge from-layer="770" from-port="0" to-layer="773" to-port="2" />
-		<edge from-layer="771" from-port="0" to-layer="773" to-port="3" />
-		<edge from-layer="772" from-port="0" to-layer="773" to-port="4" />
-		<edge from-layer="773" from-port="5" to-layer="778" to-port="0" />
-		<edge from-layer="773" from-port="5" to-layer="962" to-port="0" />
-		<edge from-layer="774" from-port="0" to-layer="775" to-port="0" />
-		<edge from-layer="775" from-port="1" to-layer="777" to-port="0" />
-		<edge from-layer="776" from-port="0" to-layer="777" to-port="1" />
-		<edge from-layer="777" from-port="2" to-layer="778" to-port="1" />
-		<edge from-layer="778" from-port="2" to-layer="783" to-port="0" />
+		<edge from-layer="655" from-port="2" to-layer="656" to-port="1" />
+		<edge from-layer="656" from-port="2" to-layer="661" to-port="0" />
+		<edge from-layer="657" from-port="0" to-layer="661" to-port="1" />
+		<edge from-layer="658" from-port="0" to-layer="661" to-port="2" />
+		<edge from-layer="659" from-port="0" to-layer="661" to-port="3" />
+		<edge from-layer="660" from-port="0" to-layer="661" to-port="4" />
+		<edge from-layer="661" from-port="5" to-layer="666" to-port="0" />
+		<edge from-layer="662" from-port="0" to-layer="663" to-port="0" />
+		<edge from-layer="663" from-port="1" to-layer="665" to-port="0" />
+		<edge from-layer="664" from-port="0" to-layer="665" to-port="1" />
+		<edge from-layer="665" from-port="2" to-layer="666" to-port="1" />
+		<edge from-layer="666" from-port="2" to-layer="668" to-port="0" />
+		<edge from-layer="667" from-port="0" to-layer="668" to-port="1" />
+		<edge from-layer="668" from-port="2" to-layer="673" to-port="0" />
+		<edge from-layer="669" from-port="0" to-layer="673" to-port="1" />
+		<edge from-layer="670" from-port="0" to-layer="673" to-port="2" />
+		<edge from-layer="671" from-port="0" to-layer="673" to-port="3" />
+		<edge from-layer="672" from-port="0" to-layer="673" to-port="4" />
+		<edge from-layer="673" from-port="5" to-layer="678" to-port="0" />
+		<edge from-layer="673" from-port="5" to-layer="714" to-port="0" />
+		<edge from-layer="674" from-port="0" to-layer="675" to-port="0" />
+		<edge from-layer="675" from-port="1" to-layer="677" to-port="0" />
+		<edge from-layer="676" from-port="0" to-layer="677" to-port="1" />
+		<edge from-layer="677" from-port="2" to-layer="678" to-port="1" />
+		<edge from-layer="678" from-port="2" to-layer="680" to-port="0" />
+		<edge from-layer="679" from-port="0" to-layer="680" to-port="1" />
+		<edge from-layer="680" from-port="2" to-layer="681" to-port="1" />
+		<edge from-layer="681" from-port="2" to-layer="682" to-port="1" />
+		<edge from-layer="682" from-port="2" to-layer="687" to-port="0" />
+		<edge from-layer="683" from-port="0" to-layer="687" to-port="1" />
+		<edge from-layer="684" from-port="0" to-layer="687" to-port="2" />
+		<edge from-layer="685" from-port="0" to-layer="687" to-port="3" />
+		<edge from-layer="686" from-port="0" to-layer="687" to-port="4" />
+		<edge from-layer="687" from-port="5" to-layer="692" to-port="0" />
+		<edge from-layer="688" from-port="0" to-layer="689" to-port="0" />
+		<edge from-layer="689" from-port="1" to-layer="691" to-port="0" />
+		<edge from-layer="690" from-port="0" to-layer="691" to-port="1" />
+		<edge from-layer="691" from-port="2" to-layer="692" to-port="1" />
+		<edge from-layer="692" from-port="2" to-layer="694" to-port="0" />
+		<edge from-layer="693" from-port="0" to-layer="694" to-port="1" />
+		<edge from-layer="694" from-port="2" to-layer="695" to-port="1" />
+		<edge from-layer="695" from-port="2" to-layer="696" to-port="1" />
+		<edge from-layer="696" from-port="2" to-layer="701" to-port="0" />
+		<edge from-layer="697" from-port="0" to-layer="701" to-port="1" />
+		<edge from-layer="698" from-port="0" to-layer="701" to-port="2" />
+		<edge from-layer="699" from-port="0" to-layer="701" to-port="3" />
+		<edge from-layer="700" from-port="0" to-layer="701" to-port="4" />
+		<edge from-layer="701" from-port="5" to-layer="706" to-port="0" />
+		<edge from-layer="702" from-port="0" to-layer="703" to-port="0" />
+		<edge from-layer="703" from-port="1" to-layer="705" to-port="0" />
+		<edge from-layer="704" from-port="0" to-layer="705" to-port="1" />
+		<edge from-layer="705" from-port="2" to-layer="706" to-port="1" />
+		<edge from-layer="706" from-port="2" to-layer="708" to-port="0" />
+		<edge from-layer="707" from-port="0" to-layer="708" to-port="1" />
+		<edge from-layer="708" from-port="2" to-layer="713" to-port="0" />
+		<edge from-layer="709" from-port="0" to-layer="713" to-port="1" />
+		<edge from-layer="710" from-port="0" to-layer="713" to-port="2" />
+		<edge from-layer="711" from-port="0" to-layer="713" to-port="3" />
+		<edge from-layer="712" from-port="0" to-layer="713" to-port="4" />
+		<edge from-layer="713" from-port="5" to-layer="714" to-port="1" />
+		<edge from-layer="714" from-port="2" to-layer="719" to-port="0" />
+		<edge from-layer="715" from-port="0" to-layer="719" to-port="1" />
+		<edge from-layer="716" from-port="0" to-layer="719" to-port="2" />
+		<edge from-layer="717" from-port="0" to-layer="719" to-port="3" />
+		<edge from-layer="718" from-port="0" to-layer="719" to-port="4" />
+		<edge from-layer="719" from-port="5" to-layer="724" to-port="0" />
+		<edge from-layer="719" from-port="5" to-layer="760" to-port="0" />
+		<edge from-layer="720" from-port="0" to-layer="721" to-port="0" />
+		<edge from-layer="721" from-port="1" to-layer="723" to-port="0" />
+		<edge from-layer="722" from-port="0" to-layer="723" to-port="1" />
+		<edge from-layer="723" from-port="2" to-layer="724" to-port="1" />
+		<edge from-layer="724" from-port="2" to-layer="726" to-port="0" />
+		<edge from-layer="725" from-port="0" to-layer="726" to-port="1" />
+		<edge from-layer="726" from-port="2" to-layer="727" to-port="1" />
+		<edge from-layer="727" from-port="2" to-layer="728" to-port="1" />
+		<edge from-layer="728" from-port="2" to-layer="733" to-port="0" />
+		<edge from-layer="729" from-port="0" to-layer="733" to-port="1" />
+		<edge from-layer="730" from-port="0" to-layer="733" to-port="2" />
+		<edge from-layer="731" from-port="0" to-layer="733" to-port="3" />
+		<edge from-layer="732" from-port="0" to-layer="733" to-port="4" />
+		<edge from-layer="733" from-port="5" to-layer="738" to-port="0" />
+		<edge from-layer="734" from-port="0" to-layer="735" to-port="0" />
+		<edge from-layer="735" from-port="1" to-layer="737" to-port="0" />
+		<edge from-layer="736" from-port="0" to-layer="737" to-port="1" />
+		<edge from-layer="737" from-port="2" to-layer="738" to-port="1" />
+		<edge from-layer="738" from-port="2" to-layer="740" to-port="0" />
+		<edge from-layer="739" from-port="0" to-layer="740" to-port="1" />
+		<edge from-layer="740" from-port="2" to-layer="741" to-port="1" />
+		<edge from-layer="741" from-port="2" to-layer="742" to-port="1" />
+		<edge from-layer="742" from-port="2" to-layer="747" to-port="0" />
+		<edge from-layer="743" from-port="0" to-layer="747" to-port="1" />
+		<edge from-layer="744" from-port="0" to-layer="747" to-port="2" />
+		<edge from-layer="745" from-port="0" to-layer="747" to-port="3" />
+		<edge from-layer="746" from-port="0" to-layer="747" to-port="4" />
+		<edge from-layer="747" from-port="5" to-layer="752" to-port="0" />
+		<edge from-layer="748" from-port="0" to-layer="749" to-port="0" />
+		<edge from-layer="749" from-port="1" to-layer="751" to-port="0" />
+		<edge from-layer="750" from-port="0" to-layer="751" to-port="1" />
+		<edge from-layer="751" from-port="2" to-layer="752" to-port="1" />
+		<edge from-layer="752" from-port="2" to-layer="754" to-port="0" />
+		<edge from-layer="753" from-port="0" to-layer="754" to-port="1" />
+		<edge from-layer="754" from-port="2" to-layer="759" to-port="0" />
+		<edge from-layer="755" from-port="0" to-layer="759" to-port="1" />
+		<edge from-layer="756" from-port="0" to-layer="759" to-port="2" />
+		<edge from-layer="757" from-port="0" to-layer="759" to-port="3" />
+		<edge from-layer="758" from-port="0" to-layer="759" to-port="4" />
+		<edge from-layer="759" from-port="5" to-layer="760" to-port="1" />
+		<edge from-layer="760" from-port="2" to-layer="765" to-port="0" />
+		<edge from-layer="761" from-port="0" to-layer="765" to-port="1" />
+		<edge from-layer="762" from-port="0" to-layer="765" to-port="2" />
+		<edge from-layer="763" from-port="0" to-layer="765" to-port="3" />
+		<edge from-layer="764" from-port="0" to-layer="765" to-port="4" />
+		<edge from-layer="765" from-port="5" to-layer="835" to-port="0" />
+		<edge from-layer="765" from-port="5" to-layer="770" to-port="0" />
+		<edge from-layer="766" from-port="0" to-layer="767" to-port="0" />
+		<edge from-layer="767" from-port="1" to-layer="769" to-port="0" />
+		<edge from-layer="768" from-port="0" to-layer="769" to-port="1" />
+		<edge from-layer="769" from-port="2" to-layer="770" to-port="1" />
+		<edge from-layer="770" from-port="2" to-layer="772" to-port="0" />
+		<edge from-layer="771" from-port="0" to-layer="772" to-port="1" />
+		<edge from-layer="772" from-port="2" to-layer="777" to-port="0" />
+		<edge from-layer="773" from-port="0" to-layer="777" to-port="1" />
+		<edge from-layer="774" from-port="0" to-layer="777" to-port="2" />
+		<edge from-layer="775" from-port="0" to-layer="777" to-port="3" />
+		<edge from-layer="776" from-port="0" to-layer="777" to-port="4" />
+		<edge from-layer="777" from-port="5" to-layer="796" to-port="0" />
+		<edge from-layer="778" from-port="1" to-layer="783" to-port="0" />
 		<edge from-layer="779" from-port="0" to-layer="783" to-port="1" />
 		<edge from-layer="780" from-port="0" to-layer="783" to-port="2" />
 		<edge from-layer="781" from-port="0" to-layer="783" to-port="3" />
 		<edge from-layer="782" from-port="0" to-layer="783" to-port="4" />
-		<edge from-layer="783" from-port="5" to-layer="784" to-port="1" />
-		<edge from-layer="784" from-port="2" to-layer="789" to-port="0" />
-		<edge from-layer="785" from-port="0" to-layer="789" to-port="1" />
-		<edge from-layer="786" from-port="0" to-layer="789" to-port="2" />
-		<edge from-layer="787" from-port="0" to-layer="789" to-port="3" />
-		<edge from-layer="788" from-port="0" to-layer="789" to-port="4" />
-		<edge from-layer="789" from-port="5" to-layer="1020" to-port="0" />
-		<edge from-layer="790" from-port="0" to-layer="791" to-port="0" />
-		<edge from-layer="791" from-port="1" to-layer="793" to-port="0" />
-		<edge from-layer="792" from-port="0" to-layer="793" to-port="1" />
-		<edge from-layer="793" from-port="2" to-layer="794" to-port="1" />
-		<edge from-layer="794" from-port="2" to-layer="796" to-port="0" />
-		<edge from-layer="795" from-port="0" to-layer="796" to-port="1" />
-		<edge from-layer="796" from-port="2" to-layer="797" to-port="1" />
-		<edge from-layer="797" from-port="2" to-layer="798" to-port="1" />
-		<edge from-layer="798" from-port="2" to-layer="803" to-port="0" />
-		<edge from-layer="799" from-port="0" to-layer="803" to-port="1" />
-		<edge from-layer="800" from-port="0" to-layer="803" to-port="2" />
-		<edge from-layer="801" from-port="0" to-layer="803" to-port="3" />
-		<edge from-layer="802" from-port="0" to-layer="803" to-port="4" />
-		<edge from-layer="803" from-port="5" to-layer="808" to-port="0" />
-		<edge from-layer="804" from-port="0" to-layer="805" to-port="0" />
-		<edge from-layer="805" from-port="1" to-layer="807" to-port="0" />
-		<edge from-layer="806" from-port="0" to-layer="807" to-port="1" />
-		<edge from-layer="807" from-port="2" to-layer="808" to-port="1" />
-		<edge from-layer="808" from-port="2" to-layer="810" to-port="0" />
-		<edge from-layer="809" from-port="0" to-layer="810" to-port="1" />
-		<edge from-layer="810" from-port="2" to-layer="811" to-port="1" />
-		<edge from-layer="811" from-port="2" to-layer="812" to-port="1" />
-		<edge from-layer="812" from-port="2" to-layer="817" to-port="0" />
-		<edge from-layer="813" from-port="0" to-layer="817" to-port="1" />
-		<edge from-layer="814" from-port="0" to-layer="817" to-port="2" />
-		<edge from-layer="815" from-port="0" to-layer="817" to-port="3" />
-		<edge from-layer="816" from-port="0" to-layer="817" to-port="4" />
-		<edge from-layer="817" from-port="5" to-layer="822" to-port="0" />
-		<edge from-layer="818" from-port="0" to-layer="819" to-port="0" />
-		<edge from-layer="819" from-port="1" to-layer="821" to-port="0" />
-		<edge from-layer="820" from-port="0" to-layer="821" to-port="1" />
-		<edge from-layer="821" from-port="2" to-layer="822" to-port="1" />
-		<edge from-layer="822" from-port="2" to-layer="824" to-port="0" />
-		<edge from-layer="823" from-port="0" to-layer="824" to-port="1" />
-		<edge from-layer="824" from-port="2" to-layer="829" to-port="0" />
-		<edge from-layer="825" from-port="0" to-layer="829" to-port="1" />
-		<edge from-layer="826" from-port="0" to-layer="829" to-port="2" />
-		<edge from-layer="827" from-port="0" to-layer="829" to-port="3" />
-		<edge from-layer="828" from-port="0" to-layer="829" to-port="4" />
-		<edge from-layer="829" from-port="5" to-layer="834" to-port="0" />
-		<edge from-layer="829" from-port="5" to-layer="870" to-port="0" />
-		<edge from-layer="830" from-port="0" to-layer="831" to-port="0" />
-		<edge from-layer="831" from-port="1" to-layer="833" to-port="0" />
-		<edge from-layer="832" from-port="0" to-layer="833" to-port="1" />
-		<edge from-layer="833" from-port="2" to-layer="834" to-port="1" />
-		<edge from-layer="834" from-port="2" to-layer="836" to-port="0" />
-		<edge from-layer="835" from-port="0" to-layer="836" to-port="1" />
-		<edge from-layer="836" from-port="2" to-layer="837" to-port="1" />
+		<edge from-layer="783" from-port="5" to-layer="788" to-port="0" />
+		<edge from-layer="784" from-port="0" to-layer="785" to-port="0" />
+		<edge from-layer="785" from-port="1" to-layer="787" to-port="0" />
+		<edge from-layer="786" from-port="0" to-layer="787" to-port="1" />
+		<edge from-layer="787" from-port="2" to-layer="788" to-port="1" />
+		<edge from-layer="788" from-port="2" to-layer="790" to-port="0" />
+		<edge from-layer="789" from-port="0" to-layer="790" to-port="1" />
+		<edge from-layer="790" from-port="2" to-layer="795" to-port="0" />
+		<edge from-layer="791" from-port="0" to-layer="795" to-port="1" />
+		<edge from-layer="792" from-port="0" to-layer="795" to-port="2" />
+		<edge from-layer="793" from-port="0" to-layer="795" to-port="3" />
+		<edge from-layer="794" from-port="0" to-layer="795" to-port="4" />
+		<edge from-layer="795" from-port="5" to-layer="796" to-port="1" />
+		<edge from-layer="796" from-port="2" to-layer="801" to-port="0" />
+		<edge from-layer="797" from-port="0" to-layer="801" to-port="1" />
+		<edge from-layer="798" from-port="0" to-layer="801" to-port="2" />
+		<edge from-layer="799" from-port="0" to-layer="801" to-port="3" />
+		<edge from-layer="800" from-port="0" to-layer="801" to-port="4" />
+		<edge from-layer="801" from-port="5" to-layer="825" to-port="0" />
+		<edge from-layer="802" from-port="0" to-layer="803" to-port="0" />
+		<edge from-layer="803" from-port="1" to-layer="805" to-port="0" />
+		<edge from-layer="804" from-port="0" to-layer="805" to-port="1" />
+		<edge from-layer="805" from-port="2" to-layer="806" to-port="1" />
+		<edge from-layer="806" from-port="2" to-layer="808" to-port="0" />
+		<edge from-layer="807" from-port="0" to-layer="808" to-port="1" />
+		<edge from-layer="808" from-port="2" to-layer="809" to-port="0" />
+		<edge from-layer="809" from-port="1" to-layer="814" to-port="0" />
+		<edge from-layer="810" from-port="0" to-layer="814" to-port="1" />
+		<edge from-layer="811" from-port="0" to-layer="814" to-port="2" />
+		<edge from-layer="812" from-port="0" to-layer="814" to-port="3" />
+		<edge from-layer="813" from-port="0" to-layer="814" to-port="4" />
+		<edge from-layer="814" from-port="5" to-layer="819" to-port="0" />
+		<edge from-layer="814" from-port="5" to-layer="1003" to-port="0" />
+		<edge from-layer="815" from-port="0" to-layer="816" to-port="0" />
+		<edge from-layer="816" from-port="1" to-layer="818" to-port="0" />
+		<edge from-layer="817" from-port="0" to-layer="818" to-port="1" />
+		<edge from-layer="818" from-port="2" to-layer="819" to-port="1" />
+		<edge from-layer="819" from-port="2" to-layer="824" to-port="0" />
+		<edge from-layer="820" from-port="0" to-layer="824" to-port="1" />
+		<edge from-layer="821" from-port="0" to-layer="824" to-port="2" />
+		<edge from-layer="822" from-port="0" to-layer="824" to-port="3" />
+		<edge from-layer="823" from-port="0" to-layer="824" to-port="4" />
+		<edge from-layer="824" from-port="5" to-layer="825" to-port="1" />
+		<edge from-layer="825" from-port="2" to-layer="830" to-port="0" />
+		<edge from-layer="826" from-port="0" to-layer="830" to-port="1" />
+		<edge from-layer="827" from-port="0" to-layer="830" to-port="2" />
+		<edge from-layer="828" from-port="0" to-layer="830" to-port="3" />
+		<edge from-layer="829" from-port="0" to-layer="830" to-port="4" />
+		<edge from-layer="830" from-port="5" to-layer="1061" to-port="0" />
+		<edge from-layer="831" from-port="0" to-layer="832" to-port="0" />
+		<edge from-layer="832" from-port="1" to-layer="834" to-port="0" />
+		<edge from-layer="833" from-port="0" to-layer="834" to-port="1" />
+		<edge from-layer="834" from-port="2" to-layer="835" to-port="1" />
+		<edge from-layer="835" from-port="2" to-layer="837" to-port="0" />
+		<edge from-layer="836" from-port="0" to-layer="837" to-port="1" />
 		<edge from-layer="837" from-port="2" to-layer="838" to-port="1" />
-		<edge from-layer="838" from-port="2" to-layer="843" to-port="0" />
-		<edge from-layer="839" from-port="0" to-layer="843" to-port="1" />
-		<edge from-layer="840" from-port="0" to-layer="843" to-port="2" />
-		<edge from-layer="841" from-port="0" to-layer="843" to-port="3" />
-		<edge from-layer="842" from-port="0" to-layer="843" to-port="4" />
-		<edge from-layer="843" from-port="5" to-layer="848" to-port="0" />
-		<edge from-layer="844" from-port="0" to-layer="845" to-port="0" />
-		<edge from-layer="845" from-port="1" to-layer="847" to-port="0" />
-		<edge from-layer="846" from-port="0" to-layer="847" to-port="1" />
-		<edge from-layer="847" from-port="2" to-layer="848" to-port="1" />
-		<edge from-layer="848" from-port="2" to-layer="850" to-port="0" />
-		<edge from-layer="849" from-port="0" to-layer="850" to-port="1" />
-		<edge from-layer="850" from-port="2" to-layer="851" to-port="1" />
+		<edge from-layer="838" from-port="2" to-layer="839" to-port="1" />
+		<edge from-layer="839" from-port="2" to-layer="844" to-port="0" />
+		<edge from-layer="840" from-port="0" to-layer="844" to-port="1" />
+		<edge from-layer="841" from-port="0" to-layer="844" to-port="2" />
+		<edge from-layer="842" from-port="0" to-layer="844" to-port="3" />
+		<edge from-layer="843" from-port="0" to-layer="844" to-port="4" />
+		<edge from-layer="844" from-port="5" to-layer="849" to-port="0" />
+		<edge from-layer="845" from-port="0" to-layer="846" to-port="0" />
+		<edge from-layer="846" from-port="1" to-layer="848" to-port="0" />
+		<edge from-layer="847" from-port="0" to-layer="848" to-port="1" />
+		<edge from-layer="848" from-port="2" to-layer="849" to-port="1" />
+		<edge from-layer="849" from-port="2" to-layer="851" to-port="0" />
+		<edge from-layer="850" from-port="0" to-layer="851" to-port="1" />
 		<edge from-layer="851" from-port="2" to-layer="852" to-port="1" />
-		<edge from-layer="852" from-port="2" to-layer="857" to-port="0" />
-		<edge from-layer="853" from-port="0" to-layer="857" to-port="1" />
-		<edge from-layer="854" from-port="0" to-layer="857" to-port="2" />
-		<edge from-layer="855" from-port="0" to-layer="857" to-port="3" />
-		<edge from-layer="856" from-port="0" to-layer="857" to-port="4" />
-		<edge from-layer="857" from-port="5" to-layer="862" to-port="0" />
-		<edge from-layer="858" from-port="0" to-layer="859" to-port="0" />
-		<edge from-layer="859" from-port="1" to-layer="861" to-port="0" />
-		<edge from-layer="860" from-port="0" to-layer="861" to-port="1" />
-		<edge from-layer="861" from-port="2" to-layer="862" to-port="1" />
-		<edge from-layer="862" from-port="2" to-layer="864" to-port="0" />
-		<edge from-layer="863" from-port="0" to-layer="864" to-port="1" />
-		<edge from-layer="864" from-port="2" to-layer="869" to-port="0" />
-		<edge from-layer="865" from-port="0" to-layer="869" to-port="1" />
-		<edge from-layer="866" from-port="0" to-layer="869" to-port="2" />
-		<edge from-layer="867" from-port="0" to-layer="869" to-port="3" />
-		<edge from-layer="868" from-port="0" to-layer="869" to-port="4" />
-		<edge from-layer="869" from-port="5" to-layer="870" to-port="1" />
-		<edge from-layer="870" from-port="2" to-layer="875" to-port="0" />
-		<edge from-layer="871" from-port="0" to-layer="875" to-port="1" />
-		<edge from-layer="872" from-port="0" to-layer="875" to-port="2" />
-		<edge from-layer="873" from-port="0" to-layer="875" to-port="3" />
-		<edge from-layer="874" from-port="0" to-layer="875" to-port="4" />
-		<edge from-layer="875" from-port="5" to-layer="916" to-port="0" />
-		<edge from-layer="875" from-port="5" to-layer="880" to-port="0" />
-		<edge from-layer="876" from-port="0" to-layer="877" to-port="0" />
-		<edge from-layer="877" from-port="1" to-layer="879" to-port="0" />
-		<edge from-layer="878" from-port="0" to-layer="879" to-port="1" />
-		<edge from-layer="879" from-port="2" to-layer="880" to-port="1" />
-		<edge from-layer="880" from-port="2" to-layer="882" to-port="0" />
-		<edge from-layer="881" from-port="0" to-layer="882" to-port="1" />
-		<edge from-layer="882" from-port="2" to-layer="883" to-port="1" />
-		<edge from-layer="883" from-port="2" to-layer="884" to-port="1" />
-		<edge from-layer="884" from-port="2" to-layer="889" to-port="0" />
-		<edge from-layer="885" from-port="0" to-layer="889" to-port="1" />
-		<edge from-layer="886" from-port="0" to-layer="889" to-port="2" />
-		<edge from-layer="887" from-port="0" to-layer="889" to-port="3" />
-		<edge from-layer="888" from-port="0" to-layer="889" to-port="4" />
-		<edge from-layer="889" from-port="5" to-layer="894" to-port="0" />
-		<edge from-layer="890" from-port="0" to-layer="891" to-port="0" />
-		<edge from-layer="891" from-port="1" to-layer="893" to-port="0" />
-		<edge from-layer="892" from-port="0" to-layer="893" to-port="1" />
-		<edge from-layer="893" from-port="2" to-layer="894" to-port="1" />
-		<edge from-layer="894" from-port="2" to-layer="896" to-port="0" />
-		<edge from-layer="895" from-port="0" to-layer="896" to-port="1" />
-		<edge from-layer="896" from-port="2" to-layer="897" to-port="1" />
-		<edge from-layer="897" from-port="2" to-layer="898" to-port="1" />
-		<edge from-layer="898" from-port="2" to-layer="903" to-port="0" />
-		<edge from-layer="899" from-port="0" to-layer="903" to-port="1" />
-		<edge from-layer="900" from-port="0" to-layer="903" to-port="2" />
-		<edge from-layer="901" from-port="0" to-layer="903" to-port="3" />
-		<edge from-layer="902" from-port="0" to-layer="903" to-port="4" />
-		<edge from-layer="903" from-port="5" to-layer="908" to-port="0" />
-		<edge from-layer="904" from-port="0" to-layer="905" to-port="0" />
-		<edge from-layer="905" from-port="1" to-layer="907" to-port="0" />
-		<edge from-layer="906" from-port="0" to-layer="907" to-port="1" />
-		<edge from-layer="907" from-port="2" to-layer="908" to-port="1" />
-		<edge from-layer="908" from-port="2" to-layer="910" to-port="0" />
-		<edge from-layer="909" from-port="0" to-layer="910" to-port="1" />
-		<edge from-layer="910" from-port="2" to-layer="915" to-port="0" />
-		<edge from-layer="911" from-port="0" to-layer="915" to-port="1" />
-		<edge from-layer="912" from-port="0" to-layer="915" to-port="2" />
-		<edge from-layer="913" from-port="0" to-layer="915" to-port="3" />
-		<edge from-layer="914" from-port="0" to-layer="915" to-port="4" />
-		<edge from-layer="915" from-port="5" to-layer="916" to-port="1" />
-		<edge from-layer="916" from-port="2" to-layer="921" to-port="0" />
-		<edge from-layer="917" from-port="0" to-layer="921" to-port="1" />
-		<edge from-layer="918" from-port="0" to-layer="921" to-port="2" />
-		<edge from-layer="919" from-port="0" to-layer="921" to-port="3" />
-		<edge from-layer="920" from-port="0" to-layer="921" to-port="4" />
-		<edge from-layer="921" from-port="5" to-layer="926" to-port="0" />
-		<edge from-layer="922" from-port="0" to-layer="923" to-port="0" />
-		<edge from-layer="923" from-port="1" to-layer="925" to-port="0" />
-		<edge from-layer="924" from-port="0" to-layer="925" to-port="1" />
-		<edge from-layer="925" from-port="2" to-layer="926" to-port="1" />
-		<edge from-layer="926" from-port="2" to-layer="928" to-port="0" />
-		<edge from-layer="927" from-port="0" to-layer="928" to-port="1" />
-		<edge from-layer="928" from-port="2" to-layer="933" to-port="0" />
-		<edge from-layer="929" from-port="0" to-layer="933" to-port="1" />
-		<edge from-layer="930" from-port="0" to-layer="933" to-port="2" />
-		<edge from-layer="931" from-port="0" to-layer="933" to-port="3" />
-		<edge from-layer="932" from-port="0" to-layer="933" to-port="4" />
-		<edge from-layer="933" from-port="5" to-layer="952" to-port="0" />
-		<edge from-layer="934" from-port="1" to-layer="939" to-port="0" />
-		<edge from-layer="935" from-port="0" to-layer="939" to-port="1" />
-		<edge from-layer="936" from-port="0" to-layer="939" to-port="2" />
-		<edge from-layer="937" from-port="0" to-layer="939" to-port="3" />
-		<edge from-layer="938" from-port="0" to-layer="939" to-port="4" />
-		<edge from-layer="939" from-port="5" to-layer="944" to-port="0" />
-		<edge from-layer="940" from-port="0" to-layer="941" to-port="0" />
-		<edge from-layer="941" from-port="1" to-layer="943" to-port="0" />
-		<edge from-layer="942" from-port="0" to-layer="943" to-port="1" />
-		<edge from-layer="943" from-port="2" to-layer="944" to-port="1" />
-		<edge from-layer="944" from-port="2" to-layer="946" to-port="0" />
-		<edge from-layer="945" from-port="0" to-layer="946" to-port="1" />
-		<edge from-layer="946" from-port="2" to-layer="951" to-port="0" />
-		<edge from-layer="947" from-port="0" to-layer="951" to-port="1" />
-		<edge from-layer="948" from-port="0" to-layer="951" to-port="2" />
-		<edge from-layer="949" from-port="0" to-layer="951" to-port="3" />
-		<edge from-layer="950" from-port="0" to-layer="951" to-port="4" />
-		<edge from-layer="951" from-port="5" to-layer="952" to-port="1" />
-		<edge from-layer="952" from-port="2" to-layer="957" to-port="0" />
-		<edge from-layer="953" from-port="0" to-layer="957" to-port="1" />
-		<edge from-layer="954" from-port="0" to-layer="957" to-port="2" />
-		<edge from-layer="955" from-port="0" to-layer="957" to-port="3" />
-		<edge from-layer="956" from-port="0" to-layer="957" to-port="4" />
-		<edge from-layer="957" from-port="5" to-layer="981" to-port="0" />
-		<edge from-layer="958" from-port="0" to-layer="959" to-port="0" />
-		<edge from-layer="959" from-port="1" to-layer="961" to-port="0" />
-		<edge from-layer="960" from-port="0" to-layer="961" to-port="1" />
-		<edge from-layer="961" from-port="2" to-layer="962" to-port="1" />
-		<edge from-layer="962" from-port="2" to-layer="964" to-port="0" />
-		<edge from-layer="963" from-port="0" to-layer="964" to-port="1" />
-		<edge from-layer="964" from-port="2" to-layer="965" to-port="0" />
-		<edge from-layer="965" from-port="1" to-layer="970" to-port="0" />
-		<edge from-layer="966" from-port="0" to-layer="970" to-port="1" />
-		<edge from-layer="967" from-port="0" to-layer="970" to-port="2" />
-		<edge from-layer="968" from-port="0" to-layer="970" to-port="3" />
-		<edge from-layer="969" from-port="0" to-layer="970" to-port="4" />
-		<edge from-layer="970" from-port="5" to-layer="975" to-port="0" />
-		<edge from-layer="971" from-port="0" to-layer="972" to-port="0" />
-		<edge from-layer="972" from-port="1" to-layer="974" to-port="0" />
-		<edge from-layer="973" from-port="0" to-layer="974" to-port="1" />
-		<edge from-layer="974" from-port="2" to-layer="975" to-port="1" />
-		<edge from-layer="975" from-port="2" to-layer="980" to-port="0" />
+		<edge from-layer="852" from-port="2" to-layer="853" to-port="1" />
+		<edge from-layer="853" from-port="2" to-layer="858" to-port="0" />
+		<edge from-layer="854" from-port="0" to-layer="858" to-port="1" />
+		<edge from-layer="855" from-port="0" to-layer="858" to-port="2" />
+		<edge from-layer="856" from-port="0" to-layer="858" to-port="3" />
+		<edge from-layer="857" from-port="0" to-layer="858" to-port="4" />
+		<edge from-layer="858" from-port="5" to-layer="863" to-port="0" />
+		<edge from-layer="859" from-port="0" to-layer="860" to-port="0" />
+		<edge from-layer="860" from-port="1" to-layer="862" to-port="0" />
+		<edge from-layer="861" from-port="0" to-layer="862" to-port="1" />
+		<edge from-layer="862" from-port="2" to-layer="863" to-port="1" />
+		<edge from-layer="863" from-port="2" to-layer="865" to-port="0" />
+		<edge from-layer="864" from-port="0" to-layer="865" to-port="1" />
+		<edge from-layer="865" from-port="2" to-layer="870" to-port="0" />
+		<edge from-layer="866" from-port="0" to-layer="870" to-port="1" />
+		<edge from-layer="867" from-port="0" to-layer="870" to-port="2" />
+		<edge from-layer="868" from-port="0" to-layer="870" to-port="3" />
+		<edge from-layer="869" from-port="0" to-layer="870" to-port="4" />
+		<edge from-layer="870" from-port="5" to-layer="911" to-port="0" />
+		<edge from-layer="870" from-port="5" to-layer="875" to-port="0" />
+		<edge from-layer="871" from-port="0" to-layer="872" to-port="0" />
+		<edge from-layer="872" from-port="1" to-layer="874" to-port="0" />
+		<edge from-layer="873" from-port="0" to-layer="874" to-port="1" />
+		<edge from-layer="874" from-port="2" to-layer="875" to-port="1" />
+		<edge from-layer="875" from-port="2" to-layer="877" to-port="0" />
+		<edge from-layer="876" from-port="0" to-layer="877" to-port="1" />
+		<edge from-layer="877" from-port="2" to-layer="878" to-port="1" />
+		<edge from-layer="878" from-port="2" to-layer="879" to-port="1" />
+		<edge from-layer="879" from-port="2" to-layer="884" to-port="0" />
+		<edge from-layer="880" from-port="0" to-layer="884" to-port="1" />
+		<edge from-layer="881" from-port="0" to-layer="884" to-port="2" />
+		<edge from-layer="882" from-port="0" to-layer="884" to-port="3" />
+		<edge from-layer="883" from-port="0" to-layer="884" to-port="4" />
+		<edge from-layer="884" from-port="5" to-layer="889" to-port="0" />
+		<edge from-layer="885" from-port="0" to-layer="886" to-port="0" />
+		<edge from-layer="886" from-port="1" to-layer="888" to-port="0" />
+		<edge from-layer="887" from-port="0" to-layer="888" to-port="1" />
+		<edge from-layer="888" from-port="2" to-layer="889" to-port="1" />
+		<edge from-layer="889" from-port="2" to-layer="891" to-port="0" />
+		<edge from-layer="890" from-port="0" to-layer="891" to-port="1" />
+		<edge from-layer="891" from-port="2" to-layer="892" to-port="1" />
+		<edge from-layer="892" from-port="2" to-layer="893" to-port="1" />
+		<edge from-layer="893" from-port="2" to-layer="898" to-port="0" />
+		<edge from-layer="894" from-port="0" to-layer="898" to-port="1" />
+		<edge from-layer="895" from-port="0" to-layer="898" to-port="2" />
+		<edge from-layer="896" from-port="0" to-layer="898" to-port="3" />
+		<edge from-layer="897" from-port="0" to-layer="898" to-port="4" />
+		<edge from-layer="898" from-port="5" to-layer="903" to-port="0" />
+		<edge from-layer="899" from-port="0" to-layer="900" to-port="0" />
+		<edge from-layer="900" from-port="1" to-layer="902" to-port="0" />
+		<edge from-layer="901" from-port="0" to-layer="902" to-port="1" />
+		<edge from-layer="902" from-port="2" to-layer="903" to-port="1" />
+		<edge from-layer="903" from-port="2" to-layer="905" to-port="0" />
+		<edge from-layer="904" from-port="0" to-layer="905" to-port="1" />
+		<edge from-layer="905" from-port="2" to-layer="910" to-port="0" />
+		<edge from-layer="906" from-port="0" to-layer="910" to-port="1" />
+		<edge from-layer="907" from-port="0" to-layer="910" to-port="2" />
+		<edge from-layer="908" from-port="0" to-layer="910" to-port="3" />
+		<edge from-layer="909" from-port="0" to-layer="910" to-port="4" />
+		<edge from-layer="910" from-port="5" to-layer="911" to-port="1" />
+		<edge from-layer="911" from-port="2" to-layer="916" to-port="0" />
+		<edge from-layer="912" from-port="0" to-layer="916" to-port="1" />
+		<edge from-layer="913" from-port="0" to-layer="916" to-port="2" />
+		<edge from-layer="914" from-port="0" to-layer="916" to-port="3" />
+		<edge from-layer="915" from-port="0" to-layer="916" to-port="4" />
+		<edge from-layer="916" from-port="5" to-layer="957" to-port="0" />
+		<edge from-layer="916" from-port="5" to-layer="921" to-port="0" />
+		<edge from-layer="917" from-port="0" to-layer="918" to-port="0" />
+		<edge from-layer="918" from-port="1" to-layer="920" to-port="0" />
+		<edge from-layer="919" from-port="0" to-layer="920" to-port="1" />
+		<edge from-layer="920" from-port="2" to-layer="921" to-port="1" />
+		<edge from-layer="921" from-port="2" to-layer="923" to-port="0" />
+		<edge from-layer="922" from-port="0" to-layer="923" to-port="1" />
+		<edge from-layer="923" from-port="2" to-layer="924" to-port="1" />
+		<edge from-layer="924" from-port="2" to-layer="925" to-port="1" />
+		<edge from-layer="925" from-port="2" to-layer="930" to-port="0" />
+		<edge from-layer="926" from-port="0" to-layer="930" to-port="1" />
+		<edge from-layer="927" from-port="0" to-layer="930" to-port="2" />
+		<edge from-layer="928" from-port="0" to-layer="930" to-port="3" />
+		<edge from-layer="929" from-port="0" to-layer="930" to-port="4" />
+		<edge from-layer="930" from-port="5" to-layer="935" to-port="0" />
+		<edge from-layer="931" from-port="0" to-layer="932" to-port="0" />
+		<edge from-layer="932" from-port="1" to-layer="934" to-port="0" />
+		<edge from-layer="933" from-port="0" to-layer="934" to-port="1" />
+		<edge from-layer="934" from-port="2" to-layer="935" to-port="1" />
+		<edge from-layer="935" from-port="2" to-layer="937" to-port="0" />
+		<edge from-layer="936" from-port="0" to-layer="937" to-port="1" />
+		<edge from-layer="937" from-port="2" to-layer="938" to-port="1" />
+		<edge from-layer="938" from-port="2" to-layer="939" to-port="1" />
+		<edge from-layer="939" from-port="2" to-layer="944" to-port="0" />
+		<edge from-layer="940" from-port="0" to-layer="944" to-port="1" />
+		<edge from-layer="941" from-port="0" to-layer="944" to-port="2" />
+		<edge from-layer="942" from-port="0" to-layer="944" to-port="3" />
+		<edge from-layer="943" from-port="0" to-layer="944" to-port="4" />
+		<edge from-layer="944" from-port="5" to-layer="949" to-port="0" />
+		<edge from-layer="945" from-port="0" to-layer="946" to-port="0" />
+		<edge from-layer="946" from-port="1" to-layer="948" to-port="0" />
+		<edge from-layer="947" from-port="0" to-layer="948" to-port="1" />
+		<edge from-layer="948" from-port="2" to-layer="949" to-port="1" />
+		<edge from-layer="949" from-port="2" to-layer="951" to-port="0" />
+		<edge from-layer="950" from-port="0" to-layer="951" to-port="1" />
+		<edge from-layer="951" from-port="2" to-layer="956" to-port="0" />
+		<edge from-layer="952" from-port="0" to-layer="956" to-port="1" />
+		<edge from-layer="953" from-port="0" to-layer="956" to-port="2" />
+		<edge from-layer="954" from-port="0" to-layer="956" to-port="3" />
+		<edge from-layer="955" from-port="0" to-layer="956" to-port="4" />
+		<edge from-layer="956" from-port="5" to-layer="957" to-port="1" />
+		<edge from-layer="957" from-port="2" to-layer="962" to-port="0" />
+		<edge from-layer="958" from-port="0" to-layer="962" to-port="1" />
+		<edge from-layer="959" from-port="0" to-layer="962" to-port="2" />
+		<edge from-layer="960" from-port="0" to-layer="962" to-port="3" />
+		<edge from-layer="961" from-port="0" to-layer="962" to-port="4" />
+		<edge from-layer="962" from-port="5" to-layer="967" to-port="0" />
+		<edge from-layer="963" from-port="0" to-layer="964" to-port="0" />
+		<edge from-layer="964" from-port="1" to-layer="966" to-port="0" />
+		<edge from-layer="965" from-port="0" to-layer="966" to-port="1" />
+		<edge from-layer="966" from-port="2" to-layer="967" to-port="1" />
+		<edge from-layer="967" from-port="2" to-layer="969" to-port="0" />
+		<edge from-layer="968" from-port="0" to-layer="969" to-port="1" />
+		<edge from-layer="969" from-port="2" to-layer="974" to-port="0" />
+		<edge from-layer="970" from-port="0" to-layer="974" to-port="1" />
+		<edge from-layer="971" from-port="0" to-layer="974" to-port="2" />
+		<edge from-layer="972" from-port="0" to-layer="974" to-port="3" />
+		<edge from-layer="973" from-port="0" to-layer="974" to-port="4" />
+		<edge from-layer="974" from-port="5" to-layer="993" to-port="0" />
+		<edge from-layer="975" from-port="1" to-layer="980" to-port="0" />
 		<edge from-layer="976" from-port="0" to-layer="980" to-port="1" />
 		<edge from-layer="977" from-port="0" to-layer="980" to-port="2" />
 		<edge from-layer="978" from-port="0" to-layer="980" to-port="3" />
 		<edge from-layer="979" from-port="0" to-layer="980" to-port="4" />
-		<edge from-layer="980" from-port="5" to-layer="981" to-port="1" />
-		<edge from-layer="981" from-port="2" to-layer="982" to-port="0" />
-		<edge from-layer="982" from-port="1" to-layer="987" to-port="0" />
-		<edge from-layer="983" from-port="0" to-layer="987" to-port="1" />
-		<edge from-layer="984" from-port="0" to-layer="987" to-port="2" />
-		<edge from-layer="985" from-port="0" to-layer="987" to-port="3" />
-		<edge from-layer="986" from-port="0" to-layer="987" to-port="4" />
-		<edge from-layer="987" from-port="5" to-layer="992" to-port="0" />
-		<edge from-layer="988" from-port="0" to-layer="989" to-port="0" />
-		<edge from-layer="989" from-port="1" to-layer="991" to-port="0" />
-		<edge from-layer="990" from-port="0" to-layer="991" to-port="1" />
-		<edge from-layer="991" from-port="2" to-layer="992" to-port="1" />
-		<edge from-layer="992" from-port="2" to-layer="994" to-port="0" />
-		<edge from-layer="993" from-port="0" to-layer="994" to-port="1" />
-		<edge from-layer="994" from-port="2" to-layer="995" to-port="0" />
-		<edge from-layer="995" from-port="1" to-layer="1000" to-port="0" />
-		<edge from-layer="996" from-port="0" to-layer="1000" to-port="1" />
-		<edge from-layer="997" from-port="0" to-layer="1000" to-port="2" />
-		<edge from-layer="998" from-port="0" to-layer="1000" to-port="3" />
-		<edge from-layer="999" from-port="0" to-layer="1000" to-port="4" />
-		<edge from-layer="1000" from-port="5" to-layer="1005" to-port="0" />
-		<edge from-layer="1001" from-port="0" to-layer="1002" to-port="0" />
-		<edge from-layer="1002" from-port="1" to-layer="1004" to-port="0" />
-		<edge from-layer="1003" from-port="0" to-layer="1004" to-port="1" />
-		<edge from-layer="1004" from-port="2" to-layer="1005" to-port="1" />
-		<edge from-layer="1005" from-port="2" to-layer="1007" to-port="0" />
-		<edge from-layer="1006" from-port="0" to-layer="1007" to-port="1" />
-		<edge from-layer="1007" from-port="2" to-layer="1012" to-port="0" />
-		<edge from-layer="1008" from-port="0" to-layer="1012" to-port="1" />
-		<edge from-layer="1009" from-port="0" to-layer="1012" to-port="2" />
-		<edge from-layer="1010" from-port="0" to-layer="1012" to-port="3" />
-		<edge from-layer="1011" from-port="0" to-layer="1012" to-port="4" />
-		<edge from-layer="1012" from-port="5" to-layer="1014" to-port="0" />
-		<edge from-layer="1013" from-port="0" to-layer="1112" to-port="1" />
-		<edge from-layer="1013" from-port="0" to-layer="1161" to-port="1" />
-		<edge from-layer="1013" from-port="0" to-layer="1063" to-port="1" />
-		<edge from-layer="1013" from-port="0" to-layer="1014" to-port="1" />
-		<edge from-layer="1014" from-port="2" to-layer="1019" to-port="0" />
-		<edge from-layer="1015" from-port="0" to-layer="1019" to-port="1" />
-		<edge from-layer="1016" from-port="0" to-layer="1019" to-port="2" />
-		<edge from-layer="1017" from-port="0" to-layer="1019" to-port="3" />
-		<edge from-layer="1018" from-port="0" to-layer="1019" to-port="4" />
-		<edge from-layer="1019" from-port="5" to-layer="1020" to-port="1" />
-		<edge from-layer="1020" from-port="2" to-layer="1025" to-port="0" />
-		<edge from-layer="1020" from-port="2" to-layer="1026" to-port="0" />
-		<edge from-layer="1021" from-port="0" to-layer="1025" to-port="1" />
-		<edge from-layer="1022" from-port="0" to-layer="1025" to-port="2" />
-		<edge from-layer="1023" from-port="0" to-layer="1025" to-port="3" />
-		<edge from-layer="1024" from-port="0" to-layer="1025" to-port="4" />
-		<edge from-layer="1025" from-port="5" to-layer="1044" to-port="0" />
-		<edge from-layer="1026" from-port="1" to-layer="1031" to-port="0" />
-		<edge from-layer="1027" from-port="0" to-layer="1031" to-port="1" />
-		<edge from-layer="1028" from-port="0" to-layer="1031" to-port="2" />
-		<edge from-layer="1029" from-port="0" to-layer="1031" to-port="3" />
-		<edge from-layer="1030" from-port="0" to-layer="1031" to-port="4" />
-		<edge from-layer="1031" from-port="5" to-layer="1036" to-port="0" />
-		<edge from-layer="1032" from-port="0" to-layer="1033" to-port="0" />
-		<edge from-layer="1033" from-port="1" to-layer="1035" to-port="0" />
+		<edge from-layer="980" from-port="5" to-layer="985" to-port="0" />
+		<edge from-layer="981" from-port="0" to-layer="982" to-port="0" />
+		<edge from-layer="982" from-port="1" to-layer="984" to-port="0" />
+		<edge from-layer="983" from-port="0" to-layer="984" to-port="1" />
+		<edge from-layer="984" from-port="2" to-layer="985" to-port="1" />
+		<edge from-layer="985" from-port="2" to-layer="987" to-port="0" />
+		<edge from-layer="986" from-port="0" to-layer="987" to-port="1" />
+		<edge from-layer="987" from-port="2" to-layer="992" to-port="0" />
+		<edge from-layer="988" from-port="0" to-layer="992" to-port="1" />
+		<edge from-layer="989" from-port="0" to-layer="992" to-port="2" />
+		<edge from-layer="990" from-port="0" to-layer="992" to-port="3" />
+		<edge from-layer="991" from-port="0" to-layer="992" to-port="4" />
+		<edge from-layer="992" from-port="5" to-layer="993" to-port="1" />
+		<edge from-layer="993" from-port="2" to-layer="998" to-port="0" />
+		<edge from-layer="994" from-port="0" to-layer="998" to-port="1" />
+		<edge from-layer="995" from-port="0" to-layer="998" to-port="2" />
+		<edge from-layer="996" from-port="0" to-layer="998" to-port="3" />
+		<edge from-layer="997" from-port="0" to-layer="998" to-port="4" />
+		<edge from-layer="998" from-port="5" to-layer="1022" to-port="0" />
+		<edge from-layer="999" from-port="0" to-layer="1000" to-port="0" />
+		<edge from-layer="1000" from-port="1" to-layer="1002" to-port="0" />
+		<edge from-layer="1001" from-port="0" to-layer="1002" to-port="1" />
+		<edge from-layer="1002" from-port="2" to-layer="1003" to-port="1" />
+		<edge from-layer="1003" from-port="2" to-layer="1005" to-port="0" />
+		<edge from-layer="1004" from-port="0" to-layer="1005" to-port="1" />
+		<edge from-layer="1005" from-port="2" to-layer="1006" to-port="0" />
+		<edge from-layer="1006" from-port="1" to-layer="1011" to-port="0" />
+		<edge from-layer="1007" from-port="0" to-layer="1011" to-port="1" />
+		<edge from-layer="1008" from-port="0" to-layer="1011" to-port="2" />
+		<edge from-layer="1009" from-port="0" to-layer="1011" to-port="3" />
+		<edge from-layer="1010" from-port="0" to-layer="1011" to-port="4" />
+		<edge from-layer="1011" from-port="5" to-layer="1016" to-port="0" />
+		<edge from-layer="1012" from-port="0" to-layer="1013" to-port="0" />
+		<edge from-layer="1013" from-port="1" to-layer="1015" to-port="0" />
+		<edge from-layer="1014" from-port="0" to-layer="1015" to-port="1" />
+		<edge from-layer="1015" from-port="2" to-layer="1016" to-port="1" />
+		<edge from-layer="1016" from-port="2" to-layer="1021" to-port="0" />
+		<edge from-layer="1017" from-port="0" to-layer="1021" to-port="1" />
+		<edge from-layer="1018" from-port="0" to-layer="1021" to-port="2" />
+		<edge from-layer="1019" from-port="0" to-layer="1021" to-port="3" />
+		<edge from-layer="1020" from-port="0" to-layer="1021" to-port="4" />
+		<edge from-layer="1021" from-port="5" to-layer="1022" to-port="1" />
+		<edge from-layer="1022" from-port="2" to-layer="1023" to-port="0" />
+		<edge from-layer="1023" from-port="1" to-layer="1028" to-port="0" />
+		<edge from-layer="1024" from-port="0" to-layer="1028" to-port="1" />
+		<edge from-layer="1025" from-port="0" to-layer="1028" to-port="2" />
+		<edge from-layer="1026" from-port="0" to-layer="1028" to-port="3" />
+		<edge from-layer="1027" from-port="0" to-layer="1028" to-port="4" />
+		<edge from-layer="1028" from-port="5" to-layer="1033" to-port="0" />
+		<edge from-layer="1029" from-port="0" to-layer="1030" to-port="0" />
+		<edge from-layer="1030" from-port="1" to-layer="1032" to-port="0" />
+		<edge from-layer="1031" from-port="0" to-layer="1032" to-port="1" />
+		<edge from-layer="1032" from-port="2" to-layer="1033" to-port="1" />
+		<edge from-layer="1033" from-port="2" to-layer="1035" to-port="0" />
 		<edge from-layer="1034" from-port="0" to-layer="1035" to-port="1" />
-		<edge from-layer="1035" from-port="2" to-layer="1036" to-port="1" />
-		<edge from-layer="1036" from-port="2" to-layer="1038" to-port="0" />
-		<edge from-layer="1037" from-port="0" to-layer="1038" to-port="1" />
-		<edge from-layer="1038" from-port="2" to-layer="1043" to-port="0" />
-		<edge from-layer="1039" from-port="0" to-layer="1043" to-port="1" />
-		<edge from-layer="1040" from-port="0" to-layer="1043" to-port="2" />
-		<edge from-layer="1041" from-port="0" to-layer="1043" to-port="3" />
-		<edge from-layer="1042" from-port="0" to-layer="1043" to-port="4" />
-		<edge from-layer="1043" from-port="5" to-layer="1044" to-port="1" />
-		<edge from-layer="1044" from-port="2" to-layer="1045" to-port="0" />
-		<edge from-layer="1045" from-port="1" to-layer="1050" to-port="0" />
-		<edge from-layer="1046" from-port="0" to-layer="1050" to-port="1" />
-		<edge from-layer="1047" from-port="0" to-layer="1050" to-port="2" />
-		<edge from-layer="1048" from-port="0" to-layer="1050" to-port="3" />
-		<edge from-layer="1049" from-port="0" to-layer="1050" to-port="4" />
-		<edge from-layer="1050" from-port="5" to-layer="1055" to-port="0" />
-		<edge from-layer="1051" from-port="0" to-layer="1052" to-port="0" />
-		<edge from-layer="1052" from-port="1" to-layer="1054" to-port="0" />
-		<edge from-layer="1053" from-port="0" to-layer="1054" to-port="1" />
-		<edge from-layer="1054" from-port="2" to-layer="1055" to-port="1" />
-		<edge from-layer="1055" from-port="2" to-layer="1057" to-port="0" />
-		<edge from-layer="1056" from-port="0" to-layer="1057" to-port="1" />
-		<edge from-layer="1057" from-port="2" to-layer="1062" to-port="0" />
-		<edge from-layer="1058" from-port="0" to-layer="1062" to-port="1" />
-		<edge from-layer="1059" from-port="0" to-layer="1062" to-port="2" />
-		<edge from-layer="1060" from-port="0" to-layer="1062" to-port="3" />
-		<edge from-layer="1061" from-port="0" to-layer="1062" to-port="4" />
-		<edge from-layer="1062" from-port="5" to-layer="1063" to-port="0" />
-		<edge from-layer="1063" from-port="2" to-layer="1068" to-port="0" />
-		<edge from-layer="1064" from-port="0" to-layer="1068" to-port="1" />
-		<edge from-layer="1065" from-port="0" to-layer="1068" to-port="2" />
-		<edge from-layer="1066" from-port="0" to-layer="1068" to-port="3" />
-		<edge from-layer="1067" from-port="0" to-layer="1068" to-port="4" />
-		<edge from-layer="1068" from-port="5" to-layer="1069" to-port="1" />
-		<edge from-layer="1069" from-port="2" to-layer="1074" to-port="0" />
-		<edge from-layer="1069" from-port="2" to-layer="1075" to-port="0" />
-		<edge from-layer="1070" from-port="0" to-layer="1074" to-port="1" />
-		<edge from-layer="1071" from-port="0" to-layer="1074" to-port="2" />
-		<edge from-layer="1072" from-port="0" to-layer="1074" to-port="3" />
-		<edge from-layer="1073" from-port="0" to-layer="1074" to-port="4" />
-		<edge from-layer="1074" from-port="5" to-layer="1093" to-port="0" />
-		<edge from-layer="1075" from-port="1" to-layer="1080" to-port="0" />
-		<edge from-layer="1076" from-port="0" to-layer="1080" to-port="1" />
-		<edge from-layer="1077" from-port="0" to-layer="1080" to-port="2" />
-		<edge from-layer="1078" from-port="0" to-layer="1080" to-port="3" />
-		<edge from-layer="1079" from-port="0" to-layer="1080" to-port="4" />
-		<edge from-layer="1080" from-port="5" to-layer="1085" to-port="0" />
-		<edge from-layer="1081" from-port="0" to-layer="1082" to-port="0" />
-		<edge from-layer="1082" from-port="1" to-layer="1084" to-port="0" />
-		<edge from-layer="1083" from-port="0" to-layer="1084" to-port="1" />
-		<edge from-layer="1084" from-port="2" to-layer="1085" to-port="1" />
-		<edge from-layer="1085" from-port="2" to-layer="1087" to-port="0" />
-		<edge from-layer="1086" from-port="0" to-layer="1087" to-port="1" />
-		<edge from-layer="1087" from-port="2" to-layer="1092" to-port="0" />
-		<edge from-layer="1088" from-port="0" to-layer="1092" to-port="1" />
-		<edge from-layer="1089" from-port="0" to-layer="1092" to-port="2" />
-		<edge from-layer="1090" from-port="0" to-layer="1092" to-port="3" />
-		<edge from-layer="1091" from-port="0" to-layer="1092" to-port="4" />
-		<edge from-layer="1092" from-port="5" to-layer="1093" to-port="1" />
-		<edge from-layer="1093" from-port="2" to-layer="1094" to-port="0" />
-		<edge from-layer="1094" from-port="1" to-layer="1099" to-port="0" />
-		<edge from-layer="1095" from-port="0" to-layer="1099" to-port="1" />
-		<edge from-layer="1096" from-port="0" to-layer="1099" to-port="2" />
-		<edge from-layer="1097" from-port="0" to-layer="1099" to-port="3" />
-		<edge from-layer="1098" from-port="0" to-layer="1099" to-port="4" />
-		<edge from-layer="1099" from-port="5" to-layer="1104" to-port="0" />
-		<edge from-layer="1100" from-port="0" to-layer="1101" to-port="0" />
-		<edge from-layer="1101" from-port="1" to-layer="1103" to-port="0" />
-		<edge from-layer="1102" from-port="0" to-layer="1103" to-port="1" />
-		<edge from-layer="1103" from-port="2" to-layer="1104" to-port="1" />
-		<edge from-layer="1104" from-port="2" to-layer="1106" to-port="0" />
-		<edge from-layer="1105" from-port="0" to-layer="1106" to-port="1" />
-		<edge from-layer="1106" from-port="2" to-layer="1111" to-port="0" />
-		<edge from-layer="1107" from-port="0" to-layer="1111" to-port="1" />
-		<edge from-layer="1108" from-port="0" to-layer="1111" to-port="2" />
-		<edge from-layer="1109" from-port="0" to-layer="1111" to-port="3" />
-		<edge from-layer="1110" from-port="0" to-layer="1111" to-port="4" />
-		<edge from-layer="1111" from-port="5" to-layer="1112" to-port="0" />
-		<edge from-layer="1112" from-port="2" to-layer="1117" to-port="0" />
-		<edge from-layer="1113" from-port="0" to-layer="1117" to-port="1" />
-		<edge from-layer="1114" from-port="0" to-layer="1117" to-port="2" />
-		<edge from-layer="1115" from-port="0" to-layer="1117" to-port="3" />
-		<edge from-layer="1116" from-port="0" to-layer="1117" to-port="4" />
-		<edge from-layer="1117" from-port="5" to-layer="1118" to-port="1" />
-		<edge from-layer="1118" from-port="2" to-layer="1124" to-port="0" />
-		<edge from-layer="1118" from-port="2" to-layer="1123" to-port="0" />
-		<edge from-layer="1119" from-port="0" to-layer="1123" to-port="1" />
-		<edge from-layer="1120" from-port="0" to-layer="1123" to-port="2" />
-		<edge from-layer="1121" from-port="0" to-layer="1123" to-port="3" />
-		<edge from-layer="1122" from-port="0" to-layer="1123" to-port="4" />
-		<edge from-layer="1123" from-port="5" to-layer="1142" to-port="0" />
-		<edge from-layer="1124" from-port="1" to-layer="1129" to-port="0" />
-		<edge from-layer="1125" from-port="0" to-layer="1129" to-port="1" />
-		<edge from-layer="1126" from-port="0" to-layer="1129" to-port="2" />
-		<edge from-layer="1127" from-port="0" to-layer="1129" to-port="3" />
-		<edge from-layer="1128" from-port="0" to-layer="1129" to-port="4" />
-		<edge from-layer="1129" from-port="5" to-layer="1134" to-port="0" />
-		<edge from-layer="1130" from-port="0" to-layer="1131" to-port="0" />
-		<edge from-layer="1131" from-port="1" to-layer="1133" to-port="0" />
-		<edge from-layer="1132" from-port="0" to-layer="1133" to-port="1" />
-		<edge from-layer="1133" from-port="2" to-layer="1134" to-port="1" />
-		<edge from-layer="1134" from-port="2" to-layer="1136" to-port="0" />
-		<edge from-layer="1135" from-port="0" to-layer="1136" to-port="1" />
-		<edge from-layer="1136" from-port="2" to-layer="1141" to-port="0" />
-		<edge from-layer="1137" from-port="0" to-layer="1141" to-port="1" />
-		<edge from-layer="1138" from-port="0" to-layer="1141" to-port="2" />
-		<edge from-layer="1139" from-port="0" to-layer="1141" to-port="3" />
-		<edge from-layer="1140" from-port="0" to-layer="1141" to-port="4" />
-		<edge from-layer="1141" from-port="5" to-layer="1142" to-port="1" />
-		<edge from-layer="1142" from-port="2" to-layer="1143" to-port="0" />
-		<edge from-layer="1143" from-port="1" to-layer="1148" to-port="0" />
-		<edge from-layer="1144" from-port="0" to-layer="1148" to-port="1" />
-		<edge from-layer="1145" from-port="0" to-layer="1148" to-port="2" />
-		<edge from-layer="1146" from-port="0" to-layer="1148" to-port="3" />
-		<edge from-layer="1147" from-port="0" to-layer="1148" to-port="4" />
-		<edge from-layer="1148" from-port="5" to-layer="1153" to-port="0" />
-		<edge from-layer="1149" from-port="0" to-layer="1150" to-port="0" />
-		<edge from-layer="1150" from-port="1" to-layer="1152" to-port="0" />
-		<edge from-layer="1151" from-port="0" to-layer="1152" to-port="1" />
-		<edge from-layer="1152" from-port="2" to-layer="1153" to-port="1" />
-		<edge from-layer="1153" from-port="2" to-layer="1155" to-port="0" />
-		<edge from-layer="1154" from-port="0" to-layer="1155" to-port="1" />
-		<edge from-layer="1155" from-port="2" to-layer="1160" to-port="0" />
-		<edge from-layer="1156" from-port="0" to-layer="1160" to-port="1" />
-		<edge from-layer="1157" from-port="0" to-layer="1160" to-port="2" />
-		<edge from-layer="1158" from-port="0" to-layer="1160" to-port="3" />
-		<edge from-layer="1159" from-port="0" to-layer="1160" to-port="4" />
-		<edge from-layer="1160" from-port="5" to-layer="1161" to-port="0" />
-		<edge from-layer="1161" from-port="2" to-layer="1166" to-port="0" />
-		<edge from-layer="1162" from-port="0" to-layer="1166" to-port="1" />
-		<edge from-layer="1163" from-port="0" to-layer="1166" to-port="2" />
-		<edge from-layer="1164" from-port="0" to-layer="1166" to-port="3" />
-		<edge from-layer="1165" from-port="0" to-layer="1166" to-port="4" />
-		<edge from-layer="1166" from-port="5" to-layer="1167" to-port="1" />
-		<edge from-layer="1167" from-port="2" to-layer="1172" to-port="0" />
-		<edge from-layer="1167" from-port="2" to-layer="1173" to-port="0" />
-		<edge from-layer="1168" from-port="0" to-layer="1172" to-port="1" />
-		<edge from-layer="1169" from-port="0" to-layer="1172" to-port="2" />
-		<edge from-layer="1170" from-port="0" to-layer="1172" to-port="3" />
-		<edge from-layer="1171" from-port="0" to-layer="1172" to-port="4" />
-		<edge from-layer="1172" from-port="5" to-layer="1191" to-port="0" />
-		<edge from-layer="1173" from-port="1" to-layer="1178" to-port="0" />
-		<edge from-layer="1174" from-port="0" to-layer="1178" to-port="1" />
-		<edge from-layer="1175" from-port="0" to-layer="1178" to-port="2" />
-		<edge from-layer="1176" from-port="0" to-layer="1178" to-port="3" />
-		<edge from-layer="1177" from-port="0" to-layer="1178" to-port="4" />
-		<edge from-layer="1178" from-port="5" to-layer="1183" to-port="0" />
-		<edge from-layer="1179" from-port="0" to-layer="1180" to-port="0" />
-		<edge from-layer="1180" from-port="1" to-layer="1182" to-port="0" />
-		<edge from-layer="1181" from-port="0" to-layer="1182" to-port="1" />
-		<edge from-layer="1182" from-port="2" to-layer="1183" to-port="1" />
-		<edge from-layer="1183" from-port="2" to-layer="1185" to-port="0" />
-		<edge from-layer="1184" from-port="0" to-layer="1185" to-port="1" />
-		<edge from-layer="1185" from-port="2" to-layer="1190" to-port="0" />
-		<edge from-layer="1186" from-port="0" to-layer="1190" to-port="1" />
-		<edge from-layer="1187" from-port="0" to-layer="1190" to-port="2" />
-		<edge from-layer="1188" from-port="0" to-layer="1190" to-port="3" />
-		<edge from-layer="1189" from-port="0" to-layer="1190" to-port="4" />
-		<edge from-layer="1190" from-port="5" to-layer="1191" to-port="1" />
-		<edge from-layer="1191" from-port="2" to-layer="1192" to-port="0" />
-		<edge from-layer="1192" from-port="1" to-layer="1194" to-port="0" />
-		<edge from-layer="1193" from-port="0" to-layer="1194" to-port="1" />
+		<edge from-layer="1035" from-port="2" to-layer="1036" to-port="0" />
+		<edge from-layer="1036" from-port="1" to-layer="1041" to-port="0" />
+		<edge from-layer="1037" from-port="0" to-layer="1041" to-port="1" />
+		<edge from-layer="1038" from-port="0" to-layer="1041" to-port="2" />
+		<edge from-layer="1039" from-port="0" to-layer="1041" to-port="3" />
+		<edge from-layer="1040" from-port="0" to-layer="1041" to-port="4" />
+		<edge from-layer="1041" from-port="5" to-layer="1046" to-port="0" />
+		<edge from-layer="1042" from-port="0" to-layer="1043" to-port="0" />
+		<edge from-layer="1043" from-port="1" to-layer="1045" to-port="0" />
+		<edge from-layer="1044" from-port="0" to-layer="1045" to-port="1" />
+		<edge from-layer="1045" from-port="2" to-layer="1046" to-port="1" />
+		<edge from-layer="1046" from-port="2" to-layer="1048" to-port="0" />
+		<edge from-layer="1047" from-port="0" to-layer="1048" to-port="1" />
+		<edge from-layer="1048" from-port="2" to-layer="1053" to-port="0" />
+		<edge from-layer="1049" from-port="0" to-layer="1053" to-port="1" />
+		<edge from-layer="1050" from-port="0" to-layer="1053" to-port="2" />
+		<edge from-layer="1051" from-port="0" to-layer="1053" to-port="3" />
+		<edge from-layer="1052" from-port="0" to-layer="1053" to-port="4" />
+		<edge from-layer="1053" from-port="5" to-layer="1055" to-port="0" />
+		<edge from-layer="1054" from-port="0" to-layer="1202" to-port="1" />
+		<edge from-layer="1054" from-port="0" to-layer="1248" to-port="1" />
+		<edge from-layer="1054" from-port="0" to-layer="1104" to-port="1" />
+		<edge from-layer="1054" from-port="0" to-layer="1153" to-port="1" />
+		<edge from-layer="1054" from-port="0" to-layer="1055" to-port="1" />
+		<edge from-layer="1055" from-port="2" to-layer="1060" to-port="0" />
+		<edge from-layer="1056" from-port="0" to-layer="1060" to-port="1" />
+		<edge from-layer="1057" from-port="0" to-layer="1060" to-port="2" />
+		<edge from-layer="1058" from-port="0" to-layer="1060" to-port="3" />
+		<edge from-layer="1059" from-port="0" to-layer="1060" to-port="4" />
+		<edge from-layer="1060" from-port="5" to-layer="1061" to-port="1" />
+		<edge from-layer="1061" from-port="2" to-layer="1067" to-port="0" />
+		<edge from-layer="1061" from-port="2" to-layer="1066" to-port="0" />
+		<edge from-layer="1062" from-port="0" to-layer="1066" to-port="1" />
+		<edge from-layer="1063" from-port="0" to-layer="1066" to-port="2" />
+		<edge from-layer="1064" from-port="0" to-layer="1066" to-port="3" />
+		<edge from-layer="1065" from-port="0" to-layer="1066" to-port="4" />
+		<edge from-layer="1066" from-port="5" to-layer="1085" to-port="0" />
+		<edge from-layer="1067" from-port="1" to-layer="1072" to-port="0" />
+		<edge from-layer="1068" from-port="0" to-layer="1072" to-port="1" />
+		<edge from-layer="1069" from-port="0" to-layer="1072" to-port="2" />
+		<edge from-layer="1070" from-port="0" to-layer="1072" to-port="3" />
+		<edge from-layer="1071" from-port="0" to-layer="1072" to-port="4" />
+		<edge from-layer="1072" from-port="5" to-layer="1077" to-port="0" />
+		<edge from-layer="1073" from-port="0" to-layer="1074" to-port="0" />
+		<edge from-layer="1074" from-port="1" to-layer="1076" to-port="0" />
+		<edge from-layer="1075" from-port="0" to-layer="1076" to-port="1" />
+		<edge from-layer="1076" from-port="2" to-layer="1077" to-port="1" />
+		<edge from-layer="1077" from-port="2" to-layer="1079" to-port="0" />
+		<edge from-layer="1078" from-port="0" to-layer="1079" to-port="1" />
+		<edge from-layer="1079" from-port="2" to-layer="1084" to-port="0" />
+		<edge from-layer="1080" from-port="0" to-layer="1084" to-port="1" />
+		<edge from-layer="1081" from-port="0" to-layer="1084" to-port="2" />
+		<edge from-layer="1082" from-port="0" to-layer="1084" to-port="3" />
+		<edge from-layer="1083" from-port="0" to-layer="1084" to-port="4" />
+		<edge from-layer="1084" from-port="5" to-layer="1085" to-port="1" />
+		<edge from-layer="1085" from-port="2" to-layer="1086" to-port="0" />
+		<edge from-layer="1086" from-port="1" to-layer="1091" to-port="0" />
+		<edge from-layer="1087" from-port="0" to-layer="1091" to-port="1" />
+		<edge from-layer="1088" from-port="0" to-layer="1091" to-port="2" />
+		<edge from-layer="1089" from-port="0" to-layer="1091" to-port="3" />
+		<edge from-layer="1090" from-port="0" to-layer="1091" to-port="4" />
+		<edge from-layer="1091" from-port="5" to-layer="1096" to-port="0" />
+		<edge from-layer="1092" from-port="0" to-layer="1093" to-port="0" />
+		<edge from-layer="1093" from-port="1" to-layer="1095" to-port="0" />
+		<edge from-layer="1094" from-port="0" to-layer="1095" to-port="1" />
+		<edge from-layer="1095" from-port="2" to-layer="1096" to-port="1" />
+		<edge from-layer="1096" from-port="2" to-layer="1098" to-port="0" />
+		<edge from-layer="1097" from-port="0" to-layer="1098" to-port="1" />
+		<edge from-layer="1098" from-port="2" to-layer="1103" to-port="0" />
+		<edge from-layer="1099" from-port="0" to-layer="1103" to-port="1" />
+		<edge from-layer="1100" from-port="0" to-layer="1103" to-port="2" />
+		<edge from-layer="1101" from-port="0" to-layer="1103" to-port="3" />
+		<edge from-layer="1102" from-port="0" to-layer="1103" to-port="4" />
+		<edge from-layer="1103" from-port="5" to-layer="1104" to-port="0" />
+		<edge from-layer="1104" from-port="2" to-layer="1109" to-port="0" />
+		<edge from-layer="1105" from-port="0" to-layer="1109" to-port="1" />
+		<edge from-layer="1106" from-port="0" to-layer="1109" to-port="2" />
+		<edge from-layer="1107" from-port="0" to-layer="1109" to-port="3" />
+		<edge from-layer="1108" from-port="0" to-layer="1109" to-port="4" />
+		<edge from-layer="1109" from-port="5" to-layer="1110" to-port="1" />
+		<edge from-layer="1110" from-port="2" to-layer="1116" to-port="0" />
+		<edge from-layer="1110" from-port="2" to-layer="1115" to-port="0" />
+		<edge from-layer="1111" from-port="0" to-layer="1115" to-port="1" />
+		<edge from-layer="1112" from-port="0" to-layer="1115" to-port="2" />
+		<edge from-layer="1113" from-port="0" to-layer="1115" to-port="3" />
+		<edge from-layer="1114" from-port="0" to-layer="1115" to-port="4" />
+		<edge from-layer="1115" from-port="5" to-layer="1134" to-port="0" />
+		<edge from-layer="1116" from-port="1" to-layer="1121" to-port="0" />
+		<edge from-layer="1117" from-port="0" to-layer="1121" to-port="1" />
+		<edge from-layer="1118" from-port="0" to-layer="1121" to-port="2" />
+		<edge from-layer="1119" from-port="0" to-layer="1121" to-port="3" />
+		<edge from-layer="1120" from-port="0" to-layer="1121" to-port="4" />
+		<edge from-layer="1121" from-port="5" to-layer="1126" to-port="0" />
+		<edge from-layer="1122" from-port="0" to-layer="1123" to-port="0" />
+		<edge from-layer="1123" from-port="1" to-layer="1125" to-port="0" />
+		<edge from-layer="1124" from-port="0" to-layer="1125" to-port="1" />
+		<edge from-layer="1125" from-port="2" to-layer="1126" to-port="1" />
+		<edge from-layer="1126" from-port="2" to-layer="1128" to-port="0" />
+		<edge from-layer="1127" from-port="0" to-layer="1128" to-port="1" />
+		<edge from-layer="1128" from-port="2" to-layer="1133" to-port="0" />
+		<edge from-layer="1129" from-port="0" to-layer="1133" to-port="1" />
+		<edge from-layer="1130" from-port="0" to-layer="1133" to-port="2" />
+		<edge from-layer="1131" from-port="0" to-layer="1133" to-port="3" />
+		<edge from-layer="1132" from-port="0" to-layer="1133" to-port="4" />
+		<edge from-layer="1133" from-port="5" to-layer="1134" to-port="1" />
+		<edge from-layer="1134" from-port="2" to-layer="1135" to-port="0" />
+		<edge from-layer="1135" from-port="1" to-layer="1140" to-port="0" />
+		<edge from-layer="1136" from-port="0" to-layer="1140" to-port="1" />
+		<edge from-layer="1137" from-port="0" to-layer="1140" to-port="2" />
+		<edge from-layer="1138" from-port="0" to-layer="1140" to-port="3" />
+		<edge from-layer="1139" from-port="0" to-layer="1140" to-port="4" />
+		<edge from-layer="1140" from-port="5" to-layer="1145" to-port="0" />
+		<edge from-layer="1141" from-port="0" to-layer="1142" to-port="0" />
+		<edge from-layer="1142" from-port="1" to-layer="1144" to-port="0" />
+		<edge from-layer="1143" from-port="0" to-layer="1144" to-port="1" />
+		<edge from-layer="1144" from-port="2" to-layer="1145" to-port="1" />
+		<edge from-layer="1145" from-port="2" to-layer="1147" to-port="0" />
+		<edge from-layer="1146" from-port="0" to-layer="1147" to-port="1" />
+		<edge from-layer="1147" from-port="2" to-layer="1152" to-port="0" />
+		<edge from-layer="1148" from-port="0" to-layer="1152" to-port="1" />
+		<edge from-layer="1149" from-port="0" to-layer="1152" to-port="2" />
+		<edge from-layer="1150" from-port="0" to-layer="1152" to-port="3" />
+		<edge from-layer="1151" from-port="0" to-layer="1152" to-port="4" />
+		<edge from-layer="1152" from-port="5" to-layer="1153" to-port="0" />
+		<edge from-layer="1153" from-port="2" to-layer="1158" to-port="0" />
+		<edge from-layer="1154" from-port="0" to-layer="1158" to-port="1" />
+		<edge from-layer="1155" from-port="0" to-layer="1158" to-port="2" />
+		<edge from-layer="1156" from-port="0" to-layer="1158" to-port="3" />
+		<edge from-layer="1157" from-port="0" to-layer="1158" to-port="4" />
+		<edge from-layer="1158" from-port="5" to-layer="1159" to-port="1" />
+		<edge from-layer="1159" from-port="2" to-layer="1165" to-port="0" />
+		<edge from-layer="1159" from-port="2" to-layer="1164" to-port="0" />
+		<edge from-layer="1160" from-port="0" to-layer="1164" to-port="1" />
+		<edge from-layer="1161" from-port="0" to-layer="1164" to-port="2" />
+		<edge from-layer="1162" from-port="0" to-layer="1164" to-port="3" />
+		<edge from-layer="1163" from-port="0" to-layer="1164" to-port="4" />
+		<edge from-layer="1164" from-port="5" to-layer="1183" to-port="0" />
+		<edge from-layer="1165" from-port="1" to-layer="1170" to-port="0" />
+		<edge from-layer="1166" from-port="0" to-layer="1170" to-port="1" />
+		<edge from-layer="1167" from-port="0" to-layer="1170" to-port="2" />
+		<edge from-layer="1168" from-port="0" to-layer="1170" to-port="3" />
+		<edge from-layer="1169" from-port="0" to-layer="1170" to-port="4" />
+		<edge from-layer="1170" from-port="5" to-layer="1175" to-port="0" />
+		<edge from-layer="1171" from-port="0" to-layer="1172" to-port="0" />
+		<edge from-layer="1172" from-port="1" to-layer="1174" to-port="0" />
+		<edge from-layer="1173" from-port="0" to-layer="1174" to-port="1" />
+		<edge from-layer="1174" from-port="2" to-layer="1175" to-port="1" />
+		<edge from-layer="1175" from-port="2" to-layer="1177" to-port="0" />
+		<edge from-layer="1176" from-port="0" to-layer="1177" to-port="1" />
+		<edge from-layer="1177" from-port="2" to-layer="1182" to-port="0" />
+		<edge from-layer="1178" from-port="0" to-layer="1182" to-port="1" />
+		<edge from-layer="1179" from-port="0" to-layer="1182" to-port="2" />
+		<edge from-layer="1180" from-port="0" to-layer="1182" to-port="3" />
+		<edge from-layer="1181" from-port="0" to-layer="1182" to-port="4" />
+		<edge from-layer="1182" from-port="5" to-layer="1183" to-port="1" />
+		<edge from-layer="1183" from-port="2" to-layer="1184" to-port="0" />
+		<edge from-layer="1184" from-port="1" to-layer="1189" to-port="0" />
+		<edge from-layer="1184" from-port="1" to-layer="1242" to-port="0" />
+		<edge from-layer="1185" from-port="0" to-layer="1189" to-port="1" />
+		<edge from-layer="1186" from-port="0" to-layer="1189" to-port="2" />
+		<edge from-layer="1187" from-port="0" to-layer="1189" to-port="3" />
+		<edge from-layer="1188" from-port="0" to-layer="1189" to-port="4" />
+		<edge from-layer="1189" from-port="5" to-layer="1194" to-port="0" />
+		<edge from-layer="1190" from-port="0" to-layer="1191" to-port="0" />
+		<edge from-layer="1191" from-port="1" to-layer="1193" to-port="0" />
+		<edge from-layer="1192" from-port="0" to-layer="1193" to-port="1" />
+		<edge from-layer="1193" from-port="2" to-layer="1194" to-port="1" />
 		<edge from-layer="1194" from-port="2" to-layer="1196" to-port="0" />
 		<edge from-layer="1195" from-port="0" to-layer="1196" to-port="1" />
-		<edge from-layer="1196" from-port="2" to-layer="1199" to-port="0" />
-		<edge from-layer="1197" from-port="0" to-layer="1199" to-port="1" />
-		<edge from-layer="1198" from-port="0" to-layer="1199" to-port="2" />
-		<edge from-layer="1199" from-port="3" to-layer="1200" to-port="0" />
+		<edge from-layer="1196" from-port="2" to-layer="1201" to-port="0" />
+		<edge from-layer="1197" from-port="0" to-layer="1201" to-port="1" />
+		<edge from-layer="1198" from-port="0" to-layer="1201" to-port="2" />
+		<edge from-layer="1199" from-port="0" to-layer="1201" to-port="3" />
+		<edge from-layer="1200" from-port="0" to-layer="1201" to-port="4" />
+		<edge from-layer="1201" from-port="5" to-layer="1202" to-port="0" />
+		<edge from-layer="1202" from-port="2" to-layer="1207" to-port="0" />
+		<edge from-layer="1203" from-port="0" to-layer="1207" to-port="1" />
+		<edge from-layer="1204" from-port="0" to-layer="1207" to-port="2" />
+		<edge from-layer="1205" from-port="0" to-layer="1207" to-port="3" />
+		<edge from-layer="1206" from-port="0" to-layer="1207" to-port="4" />
+		<edge from-layer="1207" from-port="5" to-layer="1208" to-port="1" />
+		<edge from-layer="1208" from-port="2" to-layer="1214" to-port="0" />
+		<edge from-layer="1208" from-port="2" to-layer="1213" to-port="0" />
+		<edge from-layer="1209" from-port="0" to-layer="1213" to-port="1" />
+		<edge from-layer="1210" from-port="0" to-layer="1213" to-port="2" />
+		<edge from-layer="1211" from-port="0" to-layer="1213" to-port="3" />
+		<edge from-layer="1212" from-port="0" to-layer="1213" to-port="4" />
+		<edge from-layer="1213" from-port="5" to-layer="1232" to-port="0" />
+		<edge from-layer="1214" from-port="1" to-layer="1219" to-port="0" />
+		<edge from-layer="1215" from-port="0" to-layer="1219" to-port="1" />
+		<edge from-layer="1216" from-port="0" to-layer="1219" to-port="2" />
+		<edge from-layer="1217" from-port="0" to-layer="1219" to-port="3" />
+		<edge from-layer="1218" from-port="0" to-layer="1219" to-port="4" />
+		<edge from-layer="1219" from-port="5" to-layer="1224" to-port="0" />
+		<edge from-layer="1220" from-port="0" to-layer="1221" to-port="0" />
+		<edge from-layer="1221" from-port="1" to-layer="1223" to-port="0" />
+		<edge from-layer="1222" from-port="0" to-layer="1223" to-port="1" />
+		<edge from-layer="1223" from-port="2" to-layer="1224" to-port="1" />
+		<edge from-layer="1224" from-port="2" to-layer="1226" to-port="0" />
+		<edge from-layer="1225" from-port="0" to-layer="1226" to-port="1" />
+		<edge from-layer="1226" from-port="2" to-layer="1231" to-port="0" />
+		<edge from-layer="1227" from-port="0" to-layer="1231" to-port="1" />
+		<edge from-layer="1228" from-port="0" to-layer="1231" to-port="2" />
+		<edge from-layer="1229" from-port="0" to-layer="1231" to-port="3" />
+		<edge from-layer="1230" from-port="0" to-layer="1231" to-port="4" />
+		<edge from-layer="1231" from-port="5" to-layer="1232" to-port="1" />
+		<edge from-layer="1232" from-port="2" to-layer="1233" to-port="0" />
+		<edge from-layer="1233" from-port="1" to-layer="1235" to-port="0" />
+		<edge from-layer="1234" from-port="0" to-layer="1235" to-port="1" />
+		<edge from-layer="1235" from-port="2" to-layer="1237" to-port="0" />
+		<edge from-layer="1236" from-port="0" to-layer="1237" to-port="1" />
+		<edge from-layer="1237" from-port="2" to-layer="1240" to-port="0" />
+		<edge from-layer="1238" from-port="0" to-layer="1240" to-port="1" />
+		<edge from-layer="1239" from-port="0" to-layer="1240" to-port="2" />
+		<edge from-layer="1240" from-port="3" to-layer="1251" to-port="0" />
+		<edge from-layer="1241" from-port="0" to-layer="1242" to-port="1" />
+		<edge from-layer="1242" from-port="2" to-layer="1244" to-port="0" />
+		<edge from-layer="1243" from-port="0" to-layer="1244" to-port="1" />
+		<edge from-layer="1244" from-port="2" to-layer="1247" to-port="0" />
+		<edge from-layer="1245" from-port="0" to-layer="1246" to-port="1" />
+		<edge from-layer="1246" from-port="2" to-layer="1247" to-port="1" />
+		<edge from-layer="1247" from-port="2" to-layer="1248" to-port="0" />
+		<edge from-layer="1248" from-port="2" to-layer="1249" to-port="0" />
+		<edge from-layer="1249" from-port="2" to-layer="1250" to-port="0" />
+		<edge from-layer="1250" from-port="2" to-layer="1251" to-port="1" />
+		<edge from-layer="1251" from-port="2" to-layer="1252" to-port="0" />
 	</edges>
 	<rt_info>
 		<info name="OpenVINO Runtime" value="2026.4.1-22982-e213a147257-releases/2026/4" />
@@ -18969,7 +19840,7 @@
 				<advanced_parameters value="{'overflow_fix': 'enable', 'quantize_outputs': False, 'inplace_statistics': True, 'disable_channel_alignment': True, 'disable_bias_correction': False, 'batchwise_statistics': None, 'activations_quantization_params': None, 'weights_quantization_params': None, 'quantizer_propagation_rule': '3', 'activations_range_estimator_params': {'min': {'statistics_type': None, 'aggregator_type': None, 'clipping_value': None, 'quantile_outlier_prob': 0.0001}, 'max': {'statistics_type': None, 'aggregator_type': None, 'clipping_value': None, 'quantile_outlier_prob': 0.0001}}, 'weights_range_estimator_params': {'min': {'statistics_type': None, 'aggregator_type': None, 'clipping_value': None, 'quantile_outlier_prob': 0.0001}, 'max': {'statistics_type': None, 'aggregator_type': None, 'clipping_value': None, 'quantile_outlier_prob': 0.0001}}, 'bias_correction_params': {'apply_for_all_nodes': False, 'threshold': None}, 'smooth_quant_alphas': {'convolution': -1, 'matmul': 0.95}, 'smooth_quant_alpha': None, 'backend_params': {}}" />
 				<fast_bias_correction value="True" />
 				<ignored_scope>
-					<patterns value="['(guide|output)[./].*']" />
+					<patterns value="['(guide|output)\\w*[./].*', 'logits']" />
 				</ignored_scope>
 				<model_type value="None" />
 				<preset value="mixed" />

@@ -15,7 +15,10 @@ from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.runtime.openvino_core import core, fold_constants, ov
 from isomer.runtime.quantization import quantize
 
-_FLOAT = [r"(guide|output)[./].*"]  # layers that read or write probabilities, which need more than 256 levels
+_FLOAT = [
+    r"(guide|output)\w*[./].*",
+    "logits",
+]  # layers that read or write probabilities, which need more than 256 levels
 
 
 def export_detail(network: DetailNetwork, samples: Sequence[dict[str, NDArray[Any]]], folder: Path) -> None:
@@ -23,8 +26,9 @@ def export_detail(network: DetailNetwork, samples: Sequence[dict[str, NDArray[An
     cells = {axis: Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
     whole, half = ({axis: stride * count for axis, count in cells.items()} for stride in (32, 16))
     image, cues = torch.zeros(1, 64, 96, 3, dtype=torch.uint8), torch.zeros(1, 32, 48, 4, dtype=torch.uint8)
-    inputs = {"image": image, "rough": torch.zeros(1, 64, 96), "cues": cues}
-    model = export_onnx(network.eval(), inputs, (whole, whole, half), "logits").model_proto
+    rough, last = torch.zeros(1, 64, 96), torch.zeros(1, 32, 48)
+    inputs = {"image": image, "rough": rough, "cues": cues, "last": last, "share": torch.ones(1)}
+    model = export_onnx(network.eval(), inputs, (whole, whole, half, half, {}), "logits").model_proto
     store_as_float16(model)
     write_onnx(model, folder / "detail.onnx")
     quantized = quantize(fold_constants(core().read_model(folder / "detail.onnx")), samples, _FLOAT)

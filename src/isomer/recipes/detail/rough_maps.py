@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-import cv2
 import numpy as np
 
 from isomer.datasets.sequences import VideoSequence
@@ -15,14 +14,16 @@ from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
-from isomer.runtime import create_backend
+from isomer.runtime import Runtime, create_backend
 from isomer.segment import Segmenter
+from isomer.segment.appearance_features import add_logits, load_appearance_network
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import warp_image
 
 _SIZES = (96, 128, 160, 192)  # of the network input for images, whose objects are larger than those of videos
+_APPEARANCE = 140  # size of the appearance network's input for images
 _DISTANCES = (1, 1, 2, 2, 3, 4, 6)  # from a frame to the next key frame
 
 
@@ -33,6 +34,7 @@ class Example(NamedTuple):
     mask: Image  # 255 on the object, uint8 [H, W]
     rough: Image  # 255 times the predicted probability, uint8 [H, W]
     cues: Image | None = None  # see `compute_motion_cues`; None for a still image
+    share: float = 1.0  # area of the image as a fraction of a frame that would get as exact a map
 
 
 class ImagePredictor:
@@ -40,6 +42,7 @@ class ImagePredictor:
 
     def __init__(self, generator: np.random.Generator) -> None:
         self._backends = {size: create_backend("isomer_efficientnet_lite0", precision="int8") for size in _SIZES}
+        self._compute_appearance = load_appearance_network(Runtime(precision="int8"), _APPEARANCE)
         self._flow, self._generator = DISFlow(), generator
 
     def __call__(self, image: Image, mask: Image) -> Example:
@@ -50,7 +53,9 @@ class ImagePredictor:
         second = np.where(moved[..., 3:] > 127, moved[..., :3], self._move(first))
         flow = flow_to_image(self._flow.estimate(first, second))
         probability = self._backends[side](first[None], flow[None])[0]
-        return Example(image, mask, probability_to_uint8(np.asarray(cv2.resize(probability, mask.shape[::-1]))))
+        probability = add_logits(probability, self._compute_appearance(first, flow).logits)
+        rough = probability_to_uint8(resize_map(probability, *mask.shape))
+        return Example(image, mask, rough, share=min((side / _SIZES[-2]) ** 3, 1))
 
     def _move(self, image: Image) -> Image:
         side, normal = len(image), self._generator.normal

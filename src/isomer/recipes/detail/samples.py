@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
+from typing import NamedTuple
 
 import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
+from isomer.media.images.resize import downscale
 from isomer.recipes.detail.rough_maps import Example
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
@@ -16,17 +20,26 @@ from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.simulated_motion import simulate_cues, smooth_noise
 
-_FRAMES = 0.4  # fraction of the samples that are frames of a video
+_FRAMES = 0.5  # fraction of the samples that are frames of a video
 _UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated
 _NO_MOTION = 0.1  # fraction without cues
 _CLUTTERED = 0.25  # fraction of the composed samples before another background: most photographs have plain ones
 _BYSTANDER = 0.35  # fraction with other objects beside theirs, mostly behind it
 _COMPANION = 0.08  # fraction with a second object in the mask
 _SHADOW = 0.25  # fraction with a shadow or a reflection
-_OCCLUDED = 0.12  # fraction with poles or twigs in front
+_OCCLUDED = 0.12  # fraction with poles or twigs in front, of those that are far from the camera
+_PRINTED = 0.35  # fraction of all samples with prints, badges and straps on the object
+_NEAR = 0.35  # share of the frame from which on a close-up is of an object near the camera
 _MIN_IOU = 0.55  # of a rough map with the mask; below it the map shows another object, which is no matter of detail
 _MIN_RECALL = 0.8  # from maps that lack more of the mask, the network would learn to add whatever stands out
 _MIN_AREA = 200  # pixels of an object
+
+
+class Sample(NamedTuple):
+    """A close-up, and the same with other noise and other errors of its map, which stands for the frame before."""
+
+    present: Example
+    earlier: Example
 
 
 class CloseUpSampler:
@@ -38,24 +51,29 @@ class CloseUpSampler:
             for examples in (images, frames or images)
         )
 
-    def __call__(self, rng: np.random.Generator, side: int) -> Example:
+    def __call__(self, rng: np.random.Generator, side: int) -> Sample:
         """Return a square sample, which depends only on the state of the random number generator."""
         sample, layers = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side), None
         if sample.cues is None or rng.random() > _UNCHANGED:
             sample, layers = self._compose(rng, sample)
-        image, mask, rough, cues = sample
+        if rng.random() < _PRINTED:
+            sample = _decorate(rng, sample, self._other(rng, side).image)
+        image, mask, rough, cues, share = sample
         if rng.random() < 0.15:
             image = np.ascontiguousarray(image[..., rng.permutation(3)])
-        image, rough = degrade(rng, image)[0], _spoil(rng, rough)
+        image, earlier_image = degrade(rng, image, image)
+        rough, earlier_rough = _spoil(rng, rough, share), _spoil(rng, rough, share)
         if rng.random() < _NO_MOTION:
             cues = np.zeros((side, side, CUES), np.uint8)
         elif layers:
             cues = simulate_cues(rng, image, layers, rough)
-        return Example(image, mask, rough, cues)
+        return Sample(
+            Example(image, mask, rough, cues, share), Example(earlier_image, mask, earlier_rough, cues, share)
+        )
 
     def _compose(self, rng: np.random.Generator, sample: Example) -> tuple[Example, list[tuple[Image, float]]]:
         """Return a sample with more things in it, and its layers for `simulate_cues`."""
-        image, mask, rough, _ = sample
+        image, mask, rough, _, share = sample
         side, layers, shadow = len(image), [], np.zeros_like(mask)
         if rng.random() < _CLUTTERED:
             behind = self._frames[rng.integers(len(self._frames))] if rng.random() < 0.5 else self._other(rng, side)
@@ -80,13 +98,13 @@ class CloseUpSampler:
             image, mask = _blend(image, other, alpha), np.maximum(mask, alpha)
             rough = np.maximum(rough, (rng.uniform(0.7, 1) * cv2.blur(alpha, (9, 9))).astype(np.uint8))
             layers.append((alpha, rng.uniform(0.3, 1.5)))
-        if rng.random() < _OCCLUDED:
+        if rng.random() < _OCCLUDED and share < _NEAR:
             lines = _draw_lines(rng, side)
             image = _blend(image, np.ascontiguousarray(_close_up(rng, self._frames, side).image[::-1]), lines)
             mask = np.minimum(mask, 255 - lines)
             rough = (rough * (1 - rng.random() * cv2.blur(lines, (11, 11)) / 255)).astype(np.uint8)
             layers.append((lines, max(rng.uniform(-1, 1), 0)))
-        return Example(image, mask, rough), layers
+        return Example(image, mask, rough, share=share), layers
 
     def _other(self, rng: np.random.Generator, side: int) -> Example:
         return _close_up(rng, self._images, side)
@@ -94,7 +112,7 @@ class CloseUpSampler:
 
 def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) -> Example:
     """Return the part around the object of a random example, stretched to a square."""
-    image, mask, rough, cues = examples[int(rng.integers(len(examples)))]
+    image, mask, rough, cues, share = examples[int(rng.integers(len(examples)))]
     needed = max(_MIN_IOU * np.maximum(mask, rough).sum(), _MIN_RECALL * mask.sum())
     if np.minimum(mask, rough).sum() < needed or rng.random() < 0.1:
         blurred = cv2.GaussianBlur(mask, (0, 0), rng.uniform(0.01, 0.05) * np.sqrt(np.count_nonzero(mask)))
@@ -107,8 +125,59 @@ def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) 
     angle = rng.normal(0, 0.1) + np.pi / 2 * rng.integers(4) * (rng.random() < 0.15)
     scale = side / wider
     turn = similarity(angle, 1, (x * scale[0], y * scale[1]), (side / 2, side / 2), mirror=rng.random() < 0.5)
-    planes = (plane for plane in (image, mask, rough, cues) if plane is not None)
-    return Example(*(warp_image(plane, turn @ np.diag([*scale, 1]), (side, side)) for plane in planes))
+    warp = partial(warp_image, matrix=turn @ np.diag([*scale, 1]), size=(side, side))
+    share *= float(np.prod(wider / size))
+    return Example(warp(image), warp(mask), warp(rough), None if cues is None else warp(cues), share)
+
+
+def _decorate(rng: np.random.Generator, sample: Example, other: Image) -> Example:
+    """Return a sample with prints, badges and straps on its object, often in the colors of its background."""
+    image, mask, rough, *_ = sample
+    side, depth = len(mask), cv2.distanceTransform((mask > 127).view(np.uint8), cv2.DIST_L2, 3)
+    places = np.argwhere(depth > max(0.6 * depth.max(), 0.05 * side))
+    for y, x in places[rng.integers(len(places), size=rng.integers(1, 4))].tolist() if len(places) else ():
+        shape, radius = np.zeros_like(mask), float(depth[y, x])
+        if rng.random() < 0.45:  # straps, which may reach the outline, and meet like those of a lanyard
+            for angle in rng.normal(-np.pi / 2, 0.6, rng.integers(1, 3)):
+                end = np.rint((x, y) + rng.uniform(1, 3) * radius * np.array((np.cos(angle), np.sin(angle))))
+                cv2.line(shape, (x, y), end.astype(int).tolist(), 255, int(rng.integers(2, 3 + int(radius) // 4)))
+        else:
+            box = (x, y), (radius * rng.uniform(0.25, 1.1, 2)).tolist(), rng.normal(0, 20)
+            cv2.fillConvexPoly(shape, cv2.boxPoints(box).astype(np.int32), 255)
+            if rng.random() < 0.5:  # letters and patterns
+                shape *= smooth_noise(rng, side, 12, 50) > rng.uniform(-0.7, 0.3)
+        shape, kind = np.minimum(shape, mask), rng.random()
+        colors = np.roll(image, rng.integers(side // 4, 3 * side // 4, 2), (0, 1)) if kind < 0.25 else other
+        if kind > 0.45:
+            background = image[::4, ::4][mask[::4, ::4] < 128]
+            color = rng.choice(background) if len(background) and kind > 0.7 else rng.choice((10, 128, 240), 3)
+            colors = np.asarray(cv2.addWeighted(np.full_like(image, color), 0.9, image, 0.1, 0), np.uint8)
+        image = _blend(image, colors, shape)
+        rough = (rough * (1 - max(rng.uniform(-0.6, 0.4), 0) * cv2.blur(shape, (15, 15)) / 255)).astype(np.uint8)
+    return sample._replace(image=image, rough=rough)
+
+
+def simulate_last(rng: np.random.Generator, result: NDArray[np.float32], mask: Image) -> NDArray[np.float32]:
+    """Return the network's input `last`, from its probabilities for `Sample.earlier` and the true mask.
+
+    It is often missing, shifted or wrong, or the network would learn to copy it.
+    """
+    side, kind = len(result), rng.random()
+    if kind < 0.25:
+        return np.zeros_like(result)
+    if kind < 0.6:  # in places, the frame before was easier
+        weight = np.clip(rng.uniform(0, 1.2) + 0.5 * smooth_noise(rng, side), 0, 1)
+        result = result + weight * (downscale(mask, (side, side)) / np.float32(255) - result)
+    if rng.random() < 0.15:  # it had a hole, or something else
+        spot = np.clip(6 * (smooth_noise(rng, side, 4, 12) - rng.uniform(0.8, 1.5)), 0, 1)
+        result = result + spot * (np.clip(3 * cv2.blur(result, (side // 5,) * 2), 0, 1) * rng.integers(2) - result)
+    speed = min(rng.lognormal(np.log(0.006), 1.1), 0.08) * side  # error of the flow, in pixels
+    error = np.float32(speed) * np.dstack([smooth_noise(rng, side, 3, 14) for _ in range(2)])
+    moved = warp_backward(np.asarray(result, np.float32), error)
+    # As in a video, the confidence is low where wrong flow crosses an outline, unless both sides are equally bright.
+    contrast = np.clip(rng.uniform(0, 2) + smooth_noise(rng, side), 0, None)
+    doubt = contrast * cv2.blur(np.abs(moved - result), (3, 3)) + 0.2 * np.sqrt(speed) * smooth_noise(rng, side, 8, 40)
+    return np.asarray((2 * moved - 1) * np.exp(-2 * doubt**2), np.float32)
 
 
 def _place_beside(rng: np.random.Generator, other: Example) -> tuple[Image, Image]:
@@ -145,14 +214,17 @@ def _doubt(rng: np.random.Generator, rough: Image, region: Image) -> Image:
     return np.asarray(np.maximum(rough, doubt * cv2.blur(region, (9, 9))), np.uint8)
 
 
-def _spoil(rng: np.random.Generator, rough: Image) -> Image:
-    """Add the errors of maps between key frames, which are means of warped maps, and of unknown kinds of things."""
-    side, probability = len(rough), rough / np.float32(255)
-    if rng.random() < 0.25:  # limbs are lost, or the gaps between them
+def _spoil(rng: np.random.Generator, rough: Image, share: float) -> Image:
+    """Add the errors of maps between key frames, which are means of warped maps, and of unknown kinds of things.
+
+    They are rarer in the close-up of a large share of the frame.
+    """
+    side, probability, rate = len(rough), rough / np.float32(255), 1 - 0.6 * min(share / _NEAR, 1)
+    if rng.random() < 0.25 * rate:  # limbs are lost, or the gaps between them
         disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, [int(rng.integers(5, side // 9)) | 1] * 2)
         plump = cv2.morphologyEx(rough, cv2.MORPH_OPEN if rng.random() < 0.55 else cv2.MORPH_CLOSE, disc)
         probability += np.float32(rng.uniform(0.7, 1)) * (plump / np.float32(255) - probability)
-    if rng.random() < 0.3:  # the outline bulges out, around shadows and bystanders, and caves in
+    if rng.random() < 0.3 * rate:  # the outline bulges out, around shadows and bystanders, and caves in
         inside, outside = (cv2.distanceTransform(x.view(np.uint8), cv2.DIST_L2, 3) for x in (rough > 127, rough < 128))
         noise = smooth_noise(rng, side) + rng.normal(0.2, 0.4)
         depth = (inside - outside) / side + rng.uniform(0.02, 0.07) * (noise - noise.clip(-0.5, 0.5))
@@ -161,11 +233,11 @@ def _spoil(rng: np.random.Generator, rough: Image) -> Image:
         reach = rng.uniform(0.003, 0.025) * side
         flows = (reach * np.dstack([smooth_noise(rng, side), smooth_noise(rng, side)]) for _ in range(2))
         probability = np.mean([warp_backward(probability, flow) for flow in flows], 0)
-    if rng.random() < 0.5:
+    if rng.random() < 0.5 * rate:
         blurred = np.clip(cv2.GaussianBlur(probability, (0, 0), rng.uniform(0.003, 0.025) * side), 0.003, 0.997)
         logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * smooth_noise(rng, side)
         probability = 1 / (1 + np.exp(-rng.uniform(1, 2) * logits))
-    if rng.random() < 0.25:  # the network is unsure of the object, for instance on moving water
+    if rng.random() < 0.2 * rate:  # the network is unsure of the object, for instance on moving water
         probability *= np.clip(rng.uniform(0.5, 0.95) + 0.25 * smooth_noise(rng, side, 3, 7), 0.15, 1)
     return probability_to_uint8(probability)
 

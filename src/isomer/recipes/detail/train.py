@@ -20,6 +20,7 @@ from safetensors.torch import load_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
+from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import downscale
 from isomer.model.encoders.inverted import EfficientNetLite0
@@ -30,7 +31,7 @@ from isomer.recipes.arguments import create_parser, list_images, list_videos, ru
 from isomer.recipes.detail.convert import export_detail
 from isomer.recipes.detail.network import DetailNetwork
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
-from isomer.recipes.detail.samples import CloseUpSampler
+from isomer.recipes.detail.samples import CloseUpSampler, Sample, simulate_last
 from isomer.recipes.progress import TrainingProgress
 from isomer.segment import Segmenter
 from isomer.training.ema import MovingAverage
@@ -41,6 +42,7 @@ _BATCH = 8
 _RATES = (6e-5, 1e-3)  # of the encoder and of the rest
 _DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
 _SIDES = (192, 224)  # of the samples before and in the decay
+_EARLIER = 128  # side at which the network runs on the frame before; more would take a third of the time
 _CALIBRATION = 64  # samples that determine the ranges of 8-bit integers
 _PRUNING = 400  # and those that determine which channels others can replace
 _SAVE_EVERY = 100  # steps
@@ -61,7 +63,9 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
         remaining = (steps + 1 - step) / (_DECAY * steps)
         for group, rate in zip(optimizer.param_groups, _RATES, strict=True):
             group["lr"] = rate * min(step / 100, 1, remaining)
-        loss = _compute_loss(network, sampler, np.random.default_rng(step), _SIDES[remaining < 1])
+        rng = np.random.default_rng(step)
+        samples = [sampler(rng, _SIDES[remaining < 1]) for _ in range(_BATCH)]
+        loss = _compute_loss(network, samples, to_inputs(samples, average.model, rng))
         optimizer.zero_grad()
         loss.backward()  # type: ignore[no-untyped-call]
         torch.nn.utils.clip_grad_norm_(network.parameters(), 2.0)
@@ -74,19 +78,33 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
     return average.model
 
 
-def _compute_loss(network: DetailNetwork, sampler: CloseUpSampler, rng: np.random.Generator, side: int) -> Tensor:
-    samples = [sampler(rng, side) for _ in range(_BATCH)]
-    mask = torch.from_numpy(np.stack([sample.mask for sample in samples]))
-    logits = network(**{name: torch.from_numpy(values) for name, values in to_inputs(samples).items()})
-    logits = F.interpolate(logits[:, None], scale_factor=2, mode="bilinear")
+def _compute_loss(network: DetailNetwork, samples: Sequence[Sample], inputs: dict[str, NDArray[Any]]) -> Tensor:
+    mask = torch.from_numpy(np.stack([sample.present.mask for sample in samples]))
+    logits = F.interpolate(network(*map(torch.from_numpy, inputs.values()))[:, None], scale_factor=2, mode="bilinear")
     return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
 
 
-def to_inputs(samples: Sequence[Example]) -> dict[str, NDArray[Any]]:
-    """Return the inputs of the network for a batch, by name."""
-    images, _, roughs, cues = zip(*samples, strict=True)
-    halved = [downscale(plane, (len(plane) // 2,) * 2) for plane in cues]
-    return {"image": np.stack(images), "rough": np.stack(roughs) / np.float32(255), "cues": np.stack(halved)}
+def to_inputs(samples: Sequence[Sample], network: DetailNetwork, rng: np.random.Generator) -> dict[str, NDArray[Any]]:
+    """Return the inputs for a batch, by name; `last` is made of this network's result for the frame before."""
+    present, earlier = zip(*samples, strict=True)
+    side = len(present[0].image)
+    with torch.no_grad():
+        results = network(*map(torch.from_numpy, _stack(earlier, min(_EARLIER, side)).values())).sigmoid().numpy()
+    results = [resize_map(result, side // 2, side // 2) for result in results]
+    last = [simulate_last(rng, result, example.mask) for result, example in zip(results, present, strict=True)]
+    return _stack(present, side) | {"last": np.stack(last)}
+
+
+def _stack(examples: Sequence[Example], side: int) -> dict[str, NDArray[Any]]:
+    """Return the inputs at a size, with nothing known of the frame before."""
+    images, _, roughs, cues, shares = zip(*examples, strict=True)
+    return {
+        "image": np.stack([downscale(image, (side, side)) for image in images]),
+        "rough": np.stack([downscale(rough, (side, side)) for rough in roughs]) / np.float32(255),
+        "cues": np.stack([downscale(plane, (side // 2, side // 2)) for plane in cues]),
+        "last": np.zeros((len(examples), side // 2, side // 2), np.float32),
+        "share": np.array(shares, np.float32),
+    }
 
 
 def create_network(weights: Path | None) -> DetailNetwork:
@@ -114,11 +132,11 @@ def main() -> None:
     rng = np.random.default_rng(0)
     predict = ImagePredictor(rng)
     images = [predict(read_image(image), read_image_mask(mask)) for image, mask in files]
-    # The models were trained on these videos; at small sizes they make about the errors that they make on others.
-    weak = Segmenter(size=192, edges="map", detail=0), Segmenter("isomer_mobilenet_v2", size=256, edges="map")
-    frames = [frame for video in videos for model in weak for frame in predict_video(video, model, rng)]
+    # The networks were trained on these videos; at small sizes they make about the errors that they make on others.
+    weak = Segmenter(size=192, appearance=168, edges="map", detail=0)
+    frames = [frame for video in videos for frame in predict_video(video, weak, rng)]
     sampler, network = CloseUpSampler(images, frames), create_network(arguments.init)
-    inputs = [to_inputs([sampler(rng, _SIDES[-1])]) for _ in range(_PRUNING)]
+    inputs = [to_inputs([sampler(rng, _SIDES[-1])], network, rng) for _ in range(_PRUNING)]
     if arguments.prune:
         tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
         prune_blocks(network, hidden_blocks(network), tensors, arguments.prune)
