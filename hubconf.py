@@ -14,7 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent / "src"))
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
-    from isomer.segment import Segmenter
+    from isomer.pipeline import Segmenter
 
 dependencies = ["torch", "numpy", "cv2", "av", "PIL", "openvino", "safetensors", "tqdm"]
 

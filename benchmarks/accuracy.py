@@ -24,7 +24,7 @@ from isomer.flow import DISFlow, Flow, frames_with_flow
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray, write_image
 from isomer.options import QUALITY_PRESETS
-from isomer.segment.dataset import predict_dataset
+from isomer.pipeline.dataset import predict_dataset
 
 
 def affine_residual(flow: Flow) -> NDArray[np.uint8]:

@@ -12,12 +12,12 @@ from pathlib import Path
 
 import numpy as np
 
-from isomer import Segmenter
 from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
-from isomer.pipeline import segment_to_results
+from isomer.options import VideoOptions
+from isomer.pipeline.store import fill_results, load_stream
 from isomer.results import Results
 from isomer.serve.doubt import choose_marks, estimate_doubt
 from isomer.spool import probability_from_uint8
@@ -38,13 +38,13 @@ def main() -> None:
     """Print the number of hits, and that which marks at random would have."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("clips", type=Path, help="folder of videos and masks")
-    segmenter, rows = Segmenter(), []
+    stream, rows = load_stream(VideoOptions()), []
     for video in sorted(parser.parse_args().clips.glob("*.mp4")):
         frames, masks = open_frames(video), sorted(video.with_suffix("").glob("*.png"), key=lambda path: int(path.stem))
         if len(masks) != frames.count:
             continue
         with Results() as results:
-            segment_to_results(segmenter, frames, results)
+            fill_results(frames, results, VideoOptions(), stream)
             scores = score_frames(results, masks)
             marks = choose_marks(estimate_doubt(results.main_maps, results.shots))[:3]
         rows.append((np.argmin(scores) in marks, 3 / len(scores), min(scores) < _WHOLE))

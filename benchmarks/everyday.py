@@ -26,12 +26,15 @@ from options import Flicker
 from isomer.cli.main import main as run_command
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
+from isomer.tracking.rules import RULES
 
 Image = NDArray[np.uint8]
 Mask = NDArray[np.bool_]
 
 WHOLE = 0.9
 """J that every scored frame of a whole clip reaches."""
+OPTIONAL = 64
+"""Value of the pixels in a true mask that are not scored."""
 _TILE = (160, 120)  # size of a frame on the sheet, as (width, height)
 _GREEN, _BLUE, _RED = (0, 177, 64), (40, 90, 255), (255, 40, 40)
 
@@ -56,8 +59,11 @@ def segment(clip: Path, options: list[str]) -> list[Mask]:
 
 def score(clip: Path, masks: list[Mask]) -> ClipScore:
     """Compare the masks of a clip with the true ones in the folder of its name."""
-    truth = {int(path.stem): read_gray(path) > 127 for path in clip.with_suffix("").glob("*.png")}
-    scores = {index: _jaccard(masks[index], mask) for index, mask in sorted(truth.items())}
+    labels = {int(path.stem): read_gray(path) for path in clip.with_suffix("").glob("*.png")}
+    truth = {index: np.where(values == OPTIONAL, masks[index], values > 127) for index, values in labels.items()}
+    scores = {
+        index: _jaccard(masks[index] & (values != OPTIONAL), values > 127) for index, values in sorted(labels.items())
+    }
     worst = min(scores, key=scores.__getitem__)
     frames, flicker = list(open_frames(clip)), Flicker()
     for frame, mask in zip(frames, masks, strict=True):
@@ -100,7 +106,12 @@ def main() -> None:
     parser.add_argument("folder", type=Path, help="clips with their true masks")
     parser.add_argument("--clips", nargs="+", metavar="NAME", help="measure only these clips")
     parser.add_argument("--sheet", type=Path, help="image file for the contact sheet")
+    parser.add_argument(
+        "--rule", action="append", default=[], metavar="NAME=VALUE", help="change a value of the choice"
+    )
     arguments, options = parser.parse_known_args()
+    for name, value in (rule.split("=") for rule in arguments.rule):
+        vars(RULES)[name] = type(getattr(RULES, name))(value)
     clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.stem in (arguments.clips or [clip.stem])]
     if not clips:
         parser.error(f"{arguments.folder}: no such clips; give a folder with NAME.mp4 and NAME/00000.png")

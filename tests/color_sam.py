@@ -36,15 +36,30 @@ class ColorSam:
         return features._replace(coarse=features.fine == color if color else inside)
 
     def decode(self, features: Features, points: Sequence[PromptPoint] = ()) -> list[Proposal]:
+        """Return the thing; then, as SAM 2 does, a part that it is surer of, the thing, and all that touches it."""
         colors, mask = features.fine, features.coarse
         cells = [
             (*np.minimum((int(x * MASK_SIDE), int(y * MASK_SIDE)), MASK_SIDE - 1).tolist(), k) for x, y, k in points
         ]
         if cells and cells[0][2] == PointKind.TOP_LEFT:
-            box = cv2.rectangle(np.zeros(mask.shape, np.uint8), cells[0][:2], cells[1][:2], 1, cv2.FILLED)
-            mask = (colors > 0) & (box > 0)
+            box = cv2.rectangle(np.zeros(mask.shape, np.uint8), cells[0][:2], cells[1][:2], 1, cv2.FILLED) > 0
+            if all(kind != PointKind.INSIDE for *_, kind in cells):
+                mask = box & (colors == 1 + np.bincount(colors[box], minlength=4)[1:].argmax())
         for x, y, kind in cells:
             disk = cv2.circle(np.zeros(mask.shape, np.uint8), (x, y), 8, 1, cv2.FILLED) > 0
             thing = touched_regions(colors == colors[y, x], disk) if colors[y, x] else disk
             mask = {PointKind.INSIDE: mask | thing, PointKind.OUTSIDE: mask & ~thing}.get(kind, mask)
-        return [Proposal(np.where(mask, 8, -8).astype(np.float32), 0.9, np.zeros(1), bool(mask.any()))] * 4
+        middle = np.nonzero(mask)[0].mean() if mask.any() else 0
+        part = mask & ((np.arange(MASK_SIDE)[:, None] > middle) == (bool(cells) and cells[-1][1] > middle))
+        # Of two things as one it is unsure.
+        masks = (
+            (mask, 0.9),
+            (part, 0.95 if len(cells) == 1 else 0.5),
+            (mask, 0.9),
+            (touched_regions(colors > 0, mask) | mask, 0.8),
+        )
+        return [
+            Proposal(np.where(m, sure, -8).astype(np.float32), quality, np.zeros(1), bool(mask.any()))
+            for m, quality in masks
+            for sure in [8 if len(set(np.unique(colors[m])) - {0}) < 2 else 0.4]
+        ]

@@ -19,7 +19,6 @@ from hypothesis.internal.conjecture import providers
 
 from isomer.networks.sam2 import Features, Sam2
 from isomer.process_settings import let_idle_threads_sleep
-from isomer.segment.appearance_features import Appearance
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
@@ -182,16 +181,17 @@ def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let commands and batches, which take no backend object, segment what is not gray."""
-    undecided = Appearance(np.zeros((16, 16), np.float32), np.zeros((8, 8, 4), np.float32))
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: ColorBackend())
-    monkeypatch.setattr("isomer.segment.segmenter.load_appearance_network", lambda *_: lambda *_: undecided)
+    undecided = np.zeros((16, 16), np.float32)
+    monkeypatch.setattr("isomer.segment.stream.create_backend", lambda *_, **__: ColorBackend())
+    monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: lambda *_: undecided)
 
 
 @pytest.fixture
 def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
     """Track by colors instead of with SAM 2, which takes a second for each frame."""
     sam = ColorSam()
-    monkeypatch.setattr("isomer.tracking.session.load_sam2", lambda _: sam)
+    for module in "tracking.session", "pipeline.choosing":
+        monkeypatch.setattr(f"isomer.{module}.load_sam2", lambda _: sam)
     return sam
 
 

@@ -47,7 +47,7 @@ REQUEST_OPTIONS |= set(get_options(MaskAdjustments)) - {"threshold"}
 COMMANDS = {
     "segment": (["clip.mp4"], set()),
     "batch": (["clip.mp4", "-o", "out"], set()),
-    "predict": (["dataset", "-o", "out"], VIDEO_OPTIONS - {"max_pixels"}),
+    "predict": (["dataset", "-o", "out"], VIDEO_OPTIONS - {"max_pixels", "keep", "drop", "commercial"}),
     "benchmark": ([], VIDEO_OPTIONS),
     "live": (
         ["clip.mp4"],
@@ -196,7 +196,7 @@ def test_all_commands_refuse_invalid_values_before_any_work(
     def fail_on_work(*_: object, **__: object) -> None:
         raise AssertionError("the work began")
 
-    for work in ("serve.server.serve", "segment.Segmenter", "batch.segment_batch", "benchmark.benchmark"):
+    for work in ("serve.server.serve", "pipeline.Segmenter", "batch.segment_batch", "benchmark.benchmark"):
         monkeypatch.setattr(f"isomer.{work}", fail_on_work)
     monkeypatch.chdir(tmp_path)
     for command in commands_with_option(name):
@@ -246,7 +246,7 @@ def test_values_of_wrong_types_are_refused(name: str, value: object) -> None:
 def test_presets_set_only_options_without_a_value(quality: str) -> None:
     assert vars(SegmenterOptions(quality=quality).preset_values) == vars(QUALITY_PRESETS[quality])
     custom_values = QualityPreset(model="mine.onnx", size=192, flow=DISFlow(), key_interval=3, views=2, smoothing=0.0)
-    alone = {"detail": 0} if quality == "best" else {"detail": 0, "appearance": 0}
+    alone = {"detail": 0, "appearance": 0}
     for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
         expected = vars(QUALITY_PRESETS[quality]) | {name: value} | (alone if name == "model" else {})
@@ -350,9 +350,6 @@ def test_the_appearance_network_leaves_networks_of_users_and_tiny_inputs_alone_u
     for own in {"model": "mine.onnx"}, {"backend": ColorBackend()}, {"size": 96}:
         assert SegmenterOptions(**own).preset_values.appearance == 0
         assert SegmenterOptions(**own, appearance=128).preset_values.appearance == 128
-        assert SegmenterOptions(**own, passes=2).preset_values.appearance == 256
-    with pytest.raises(ArgumentError, match="3 passes need this network"):
-        SegmenterOptions(quality="best", appearance=0)
     assert VideoOptions(appearance=128, detail=64).for_commercial_use().preset_values.appearance == 0
 
 

@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 import io
+import re
 import sys
 
 import pytest
@@ -79,10 +80,12 @@ def test_progress_works_with_a_closed_standard_error(
 
 
 @pytest.mark.parametrize("command", ["segment", "objects"])
-def test_passes_before_the_last_show_their_progress(command, tmp_path, monkeypatch, capsys):
+def test_best_shows_one_progress_for_the_stream_and_the_tracker(command, tmp_path, monkeypatch, capsys, color_sam):
     clip = str(tmp_path / "clip.mp4")
     assert main(["synth", clip, "--size", "128x96", "--frames", "3"]) == 0
     monkeypatch.setattr("isomer.progress.LINE_INTERVAL", 0)
-    assert main([command, clip, "--passes", "2", "--size", "160"]) == 0
-    finished = [line.partition(",")[0] for line in capsys.readouterr().err.splitlines() if "3 of 3" in line]
-    assert finished == ["isomer: pass 1 of 2: 3 of 3 frames", "isomer: 3 of 3 frames"]
+    assert main([command, clip, "--quality", "best", "--size", "160"]) == 0
+    counts = [int(count) for count in re.findall(r"(\d) of 3 frames", capsys.readouterr().err)]
+    first_bar = counts[: counts.index(3) + 1]
+    assert first_bar == sorted(first_bar)
+    assert len(set(first_bar)) > 2

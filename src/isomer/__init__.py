@@ -13,11 +13,10 @@ from isomer._legacy import aliases as _aliases
 if TYPE_CHECKING:
     from isomer.evaluate import evaluate_vsod, evaluate_zvos
     from isomer.flow import FlowEstimator
-    from isomer.media import SegmentedFrame
+    from isomer.media import SegmentedFrame, open_frames
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
-    from isomer.pipeline import segment_video
-    from isomer.segment import Segmenter
+    from isomer.pipeline import Segmenter, segment_video
     from isomer.tracking.session import Session
 
 __version__ = "0.3.0"
@@ -33,6 +32,7 @@ __all__ = [
     "evaluate_zvos",
     "list_models",
     "load_checkpoint",
+    "open_frames",
     "segment_video",
 ]
 
@@ -41,13 +41,14 @@ _aliases.install()
 _MODULES = {
     "FlowEstimator": "isomer.flow",
     "SegmentedFrame": "isomer.media",
-    "Segmenter": "isomer.segment",
+    "Segmenter": "isomer.pipeline",
     "Session": "isomer.tracking.session",
     "create_model": "isomer.model.zoo",
     "evaluate_vsod": "isomer.evaluate",
     "evaluate_zvos": "isomer.evaluate",
     "list_models": "isomer.model.zoo",
     "load_checkpoint": "isomer.model.checkpoint",
+    "open_frames": "isomer.media",
     "segment_video": "isomer.pipeline",
 }
 

@@ -97,7 +97,7 @@ _OPTIONS_WITH_WEIGHTS = {
     "model": (None, "a main network"),
     "detail": (0, "the weights detail"),
     "appearance": (0, "the weights appearance"),
-    "passes": (1, "the weights appearance"),
+    "passes": (1, "a main network"),
 }
 """Options that load weights which are not for commercial use, each with its value that loads none."""
 
@@ -187,7 +187,7 @@ class SegmenterOptions(OptionGroup):
     )
     passes: int | None = option(
         None,
-        "better masks in more time; 2 removes passers-by, 3 also adds missing parts and exact outlines",
+        "3: track the main objects, for missing parts and exact outlines in more time; 2 is the same as 1",
         kind=int,
         choices=(1, 2, 3),
         default_text=_preset_text("passes"),
@@ -231,13 +231,8 @@ class SegmenterOptions(OptionGroup):
         minimum=0,
         maximum=1024,
         unit=" pixels",
-        default_text=f"{_preset_text('appearance')}; other models or sizes below {MIN_APPEARANCE}, in one pass: 0",
+        default_text=f"{_preset_text('appearance')}; other models or sizes below {MIN_APPEARANCE}: 0",
     )
-
-    def __post_init__(self) -> None:
-        super().__post_init__()
-        if self.appearance == 0 and (passes := self.preset_values.passes) > 1:
-            raise ArgumentError("appearance", 0, f"{passes} passes need this network; leave it out, or use passes=1")
 
     @property
     def preset_values(self) -> QualityPreset:
@@ -248,7 +243,7 @@ class SegmenterOptions(OptionGroup):
         if self.detail is None and is_other_model:
             values = replace(values, detail=0)
         is_unwanted = is_other_model or not isinstance(self.backend, str) or values.size < MIN_APPEARANCE
-        if self.appearance is None and values.passes == 1 and is_unwanted:
+        if self.appearance is None and is_unwanted:
             values = replace(values, appearance=0)
         return values
 
@@ -364,5 +359,20 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
 
     @property
     def uses_detector(self) -> bool:
-        """Whether the detector finds the objects, in place of the main network."""
+        """Whether the detector is among the sources of things."""
         return bool(self.commercial or self.names or list_names([*self.keep, *self.drop]))
+
+    @property
+    def redraws(self) -> bool:
+        """Whether the tracker draws also the main things that the stream has found."""
+        return self.preset_values.passes == 3
+
+    @property
+    def needs_choice(self) -> bool:
+        """Whether things are chosen for each shot and tracked; if not, the stream's maps are the result."""
+        return self.uses_detector or self.redraws
+
+    @property
+    def needs_results(self) -> bool:
+        """Whether the whole video is stored before its first frame is finished."""
+        return self.needs_choice or self.needs_tracking

@@ -42,9 +42,9 @@ class Progress:
             rate = self._done / (now - self._start)
             self.write(f"{self._prefix}{self._done}{total} {self._unit}s, {rate:.1f} {self._unit}s/s")
 
-    def advance_to(self, fraction: float) -> None:
-        """Count steps until this fraction of them is done."""
-        while self._done < int(fraction * (self._total or 0)):
+    def advance_to(self, count: float) -> None:
+        """Count steps until so many are done."""
+        while self._done < int(count):
             self.step()
 
     def report(self, done: int, total: int) -> None:

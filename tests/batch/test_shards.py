@@ -17,10 +17,8 @@ from isomer.batch.options import BatchOptions
 from isomer.batch.shards import MIN_SHARD, Shard, split
 from isomer.batch.worker import BatchWorker, NeedsSharding, ShardResult, Task, VideoResult
 from isomer.media import OUTPUT_FORMATS, Frame
-from isomer.pipeline import segment_video
+from isomer.pipeline import Segmenter, segment_video
 from isomer.runtime import Backend
-from isomer.segment import Segmenter
-from isomer.segment.appearance_features import Appearance
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 
@@ -37,9 +35,8 @@ class MixingBackend(Backend):
         return lambda: maps.astype(np.float32)
 
 
-def mix_appearance(image: np.ndarray, flow_image: np.ndarray) -> Appearance:
-    logits = (image[::4, ::4, 1] / 128 - flow_image[::4, ::4, 0] / 255).astype(np.float32)
-    return Appearance(logits, np.zeros((2, 2, 1), np.float32))
+def mix_appearance(image: np.ndarray, flow_image: np.ndarray) -> np.ndarray:
+    return (image[::4, ::4, 1] / 128 - flow_image[::4, ::4, 0] / 255).astype(np.float32)
 
 
 def read_files(folder: Path) -> dict[str, bytes]:
@@ -79,8 +76,8 @@ def test_merged_shards_equal_the_unsharded_video(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("isomer.segment.segmenter.create_backend", lambda *_, **__: MixingBackend())
-    monkeypatch.setattr("isomer.segment.segmenter.load_appearance_network", lambda *_: mix_appearance)
+    monkeypatch.setattr("isomer.segment.stream.create_backend", lambda *_, **__: MixingBackend())
+    monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: mix_appearance)
     clip = write_clip(tmp_path / "clip.mp4", motion)
     options = {"size": 64, "detail": 0, "appearance": 64, "edges": "map", "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
@@ -130,7 +127,7 @@ def test_a_shard_has_the_maps_of_the_whole_video_for_any_motion_and_cuts(
     shard = Shard(start, start + 4)
 
     def segment(some_frames: list[Frame]) -> list[bytes]:
-        stream = segmenter.predict_stored_maps(some_frames, flow=False)
+        stream = segmenter._stream.predict_maps(some_frames, flow=False)
         return [maps.values.tobytes() for maps in stream if shard.start <= maps.frame.index < shard.stop]
 
     assert shard.needed[0] > 0
@@ -144,7 +141,8 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     monkeypatch.setattr("isomer.objects.detail.load_network", lambda *_, **__: count_runs)
     texture = np.random.default_rng(0).integers(0, 32, (16, 16, 3), np.uint8)
     frames = [
-        Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "") for i in range(200)
+        Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "")
+        for i in range(200)
     ]
     backend = MixingBackend()
     monkeypatch.setattr(backend, "start", lambda images, _: lambda: np.ones(images.shape[:3], np.float32))

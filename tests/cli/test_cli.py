@@ -284,7 +284,7 @@ def test_predict_refuses_bad_input_before_it_loads_the_model(
     def fail_on_load(*_: object, **__: object) -> None:
         raise AssertionError("the model was loaded")
 
-    monkeypatch.setattr("isomer.segment.Segmenter", fail_on_load)
+    monkeypatch.setattr("isomer.pipeline.Segmenter", fail_on_load)
     (tmp_path / "dataset" / "camel").mkdir(parents=True)
     cv2.imwrite(str(tmp_path / "dataset" / "camel" / "0.png"), np.zeros((32, 32, 3), np.uint8))
     (tmp_path / "mixed").mkdir()

@@ -23,10 +23,10 @@ from isomer.formats import BATCH_MANIFEST
 from isomer.masks import iou
 from isomer.media.images.files import read_gray
 from isomer.output_settings import resume_options
+from isomer.pipeline.dataset import read_settings as read_predictions
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.results.project import read_project
-from isomer.segment.dataset import read_settings as read_predictions
 from isomer.serve import tasks
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import read_job

@@ -19,11 +19,10 @@ IMAGE = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4
 
 
 def run_appearance(runtime: Runtime) -> list[np.ndarray]:
-    appearance = load_appearance_network(runtime)(IMAGE, np.full_like(IMAGE, 255))
-    assert appearance.features.shape == (14, 24, 384)
-    assert appearance.logits.shape == (28, 48)
-    assert 0.01 < np.mean(appearance.logits > 0) < 0.5
-    return list(appearance)
+    logits = load_appearance_network(runtime)(IMAGE, np.full_like(IMAGE, 255))
+    assert logits.shape == (28, 48)
+    assert 0.01 < np.mean(logits > 0) < 0.5
+    return [logits]
 
 
 def run_sam2(runtime: Runtime) -> list[np.ndarray]:

@@ -17,8 +17,8 @@ from isomer.media import SegmentedFrame
 from isomer.model.network import Isomer
 from isomer.objects.tracker import ObjectTracker, track_stream
 from isomer.objects.video_tracker import track_objects
+from isomer.pipeline import Segmenter
 from isomer.runtime import Backend
-from isomer.segment import Segmenter
 
 WIDTH, HEIGHT = 160, 96
 

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
-from isomer import segment_video
+from isomer import Segmenter, segment_video
 from isomer.cli.main import main
 from isomer.errors import ArgumentError, ArgumentWarning, InputError
 from isomer.flow.warp import resize_map
@@ -51,7 +51,8 @@ class ColorTracker(Tracker):
 
     def track(self, prompts, *_, **__):
         masks = find_colors(self.shot.image(prompts[0].position))
-        color = max(masks, key=lambda color: iou(masks[color], resize_map(prompts[0].rough, *masks[color].shape) > 0.5))
+        rough = self.segment(prompts[0]) if prompts[0].box else prompts[0].rough
+        color = max(masks, key=lambda color: iou(masks[color], resize_map(rough, *masks[color].shape) > 0.5))
         for position in self.shot.positions:
             yield TrackedFrame(position, find_colors(self.shot.image(position))[color].astype(np.float32), True)
 
@@ -68,9 +69,8 @@ def detector(monkeypatch):
 
 
 @pytest.fixture
-def tracker(monkeypatch):
-    monkeypatch.setattr("isomer.tracking.session.Tracker", ColorTracker)
-    monkeypatch.setattr("isomer.tracking.session.load_sam2", lambda *_: None)
+def tracker(monkeypatch, color_sam):
+    monkeypatch.setattr("isomer.pipeline.choosing.Tracker", ColorTracker)
 
 
 @pytest.fixture(autouse=True)
@@ -154,7 +154,7 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
     load_sam2.cache_clear()
     with monkeypatch.context() as patch:
-        patch.setattr("isomer.tracking.session.Tracker", ColorTracker)
+        patch.setattr("isomer.pipeline.choosing.Tracker", ColorTracker)
         assert run("objects clip --commercial --quality best --end 1 -o clip.isomer.json") == 0
     assert run("correct clip.isomer.json --add 0.1,0.75@0") == 0
     assert run("segment clip.isomer.json --objects --format masks coco -o out") == 0
@@ -190,3 +190,23 @@ def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color
         segment_video("clip.isomer.json", commercial=True)
     with pytest.raises(ArgumentError, match="keep: the project has no names"):
         segment_video("clip.isomer.json", keep=["dog"])
+
+
+@pytest.mark.parametrize(
+    ("options", "ids"), [({"commercial": True}, [PERSON, DOG]), ({"keep": ["dog"], "detail": 0}, [DOG])]
+)
+def test_frames_in_memory_and_datasets_get_names_and_commercial_use(tracker, options, ids):
+    frames = Segmenter(**options)([frame.image for frame in FRAMES])
+    assert min(iou(frame.mask(), np.isin(truth, ids)) for frame, truth in zip(frames, TRUTH, strict=True)) > 0.93
+    Path("dataset").mkdir()
+    Path("clip").rename("dataset/clip")
+    assert run(f"predict dataset -o maps {'--keep dog --detail 0' if 'keep' in options else '--commercial'}") == 0
+    assert worst("maps/clip", *ids) > 0.93
+
+
+def test_fast_commercial_use_runs_the_detector_less(tracker, monkeypatch):
+    calls, detect = [], Detector.__call__
+    monkeypatch.setattr(Detector, "__call__", lambda *arguments: calls.append(quality) or detect(*arguments))
+    for quality in "fast", "default":
+        assert run(f"segment clip --commercial --quality {quality} --format masks -o {quality}") == 0
+    assert (calls.count("fast"), calls.count("default")) == (1, 3)

@@ -83,7 +83,8 @@ def test_a_bystander_can_be_selected_in_a_project_as_in_its_video(clip: Path) ->
     expected = segment(clip, keep=[(275, 155, 0)])
     assert (expected[TRUTH == 2] > 127).mean() > 0.7
     find_objects(clip, VideoOptions(), "clip.isomer.json")
-    np.testing.assert_array_equal(segment("clip.isomer.json", keep=[2]), expected)
+    np.testing.assert_array_equal(segment("clip.isomer.json", keep=[(275, 155, 0)]), expected)
+    np.testing.assert_array_equal(segment("clip.isomer.json", keep=[2]), segment(clip, keep=[2]))
 
 
 @pytest.mark.parametrize(

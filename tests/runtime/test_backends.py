@@ -17,10 +17,10 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.flow import flow_to_image
 from isomer.model.network import Isomer
+from isomer.pipeline import Segmenter
 from isomer.runtime import create_backend
 from isomer.runtime.export import export_network
 from isomer.runtime.pytorch import TorchBackend
-from isomer.segment import Segmenter
 from isomer.synthetic.scene import Scene
 
 Image = NDArray[np.uint8]
@@ -154,7 +154,7 @@ def test_cached_network_needs_no_pytorch(weights: Path) -> None:
     pytest.importorskip("openvino")
     create_backend(weights, "openvino")
     code = (
-        "import sys; from isomer.segment import Segmenter;"
+        "import sys; from isomer import Segmenter;"
         f"Segmenter({str(weights)!r}, device='cpu'); sys.exit('torch' in sys.modules)"
     )
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
@@ -174,7 +174,7 @@ def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: 
     """The segmenter has started frames whose results are never read."""
     pytest.importorskip("openvino")
     segmenter = Segmenter(weights, size=96, backend="openvino")
-    segmenter._backend.workers = 3
+    segmenter._stream._backend.workers = 3
     expected = list(Segmenter(weights, size=96, backend="openvino", ahead=0)(images))
     for count in (1, 2, 3):
         stream = segmenter(images)

@@ -10,10 +10,10 @@ import numpy as np
 import pytest
 
 from isomer.errors import InputError
+from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend, devices, network
 from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.network import SelfTest, load_network
-from isomer.segment import Segmenter
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 Patch = pytest.MonkeyPatch

@@ -16,10 +16,10 @@ from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media import open_frames
 from isomer.model.network import Isomer
+from isomer.pipeline import Segmenter
 from isomer.runtime import create_backend, export
 from isomer.runtime.export import FORMATS, export_network
 from isomer.runtime.quantization import export_int8
-from isomer.segment import Segmenter
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
 

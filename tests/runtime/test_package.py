@@ -15,7 +15,7 @@ from isomer.errors import how_to_install
 from isomer.metrics import RegionSimilarity
 from isomer.model.weights import find_int8_graph
 from isomer.model.zoo import list_models
-from isomer.segment import Segmenter
+from isomer.pipeline import Segmenter
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS

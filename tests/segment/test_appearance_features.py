@@ -5,7 +5,7 @@ import pytest
 
 from isomer.errors import MissingPackageError
 from isomer.flow.correspondence import Correspondence
-from isomer.segment.appearance_features import Appearance, add_logits, load_appearance_network
+from isomer.segment.appearance_features import add_logits, follow_logits, load_appearance_network
 
 
 def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -16,12 +16,10 @@ def test_missing_runtime_error_names_the_package_to_install(monkeypatch: pytest.
 
 
 def test_appearance_is_warped_along_the_flow() -> None:
-    rows, columns = np.mgrid[:10, :16].astype(np.float32)
-    appearance = Appearance(np.repeat(np.repeat(columns, 2, 0), 2, 1), np.stack([rows, columns], -1))
-    flow = np.full((40, 64, 2), (8, -4), np.float32)  # 2 patches to the right and 1 up
-    moved = appearance.follow(Correspondence(flow, np.full((40, 64), 0.5, np.float32)))
-    np.testing.assert_allclose(moved.features[1:, :-2], np.stack([rows - 1, columns + 2], -1)[1:, :-2])
-    np.testing.assert_allclose(moved.logits[:, :-4], appearance.logits[:, 4:] / 2)
+    logits = np.indices((20, 32), np.float32)[1]
+    flow = np.full((40, 64, 2), (8, -4), np.float32)  # 4 cells to the right and 2 up
+    moved = follow_logits(logits, Correspondence(flow, np.full((40, 64), 0.5, np.float32)))
+    np.testing.assert_allclose(moved[:, :-4], logits[:, 4:] / 2)
 
 
 def test_logits_change_only_uncertain_pixels() -> None:

@@ -10,7 +10,7 @@ import pytest
 from isomer.errors import InputError
 from isomer.media import open_frames
 from isomer.model.network import Isomer
-from isomer.segment import Segmenter
+from isomer.pipeline import Segmenter
 from isomer.segment.calibration import _select_evenly, calibration_samples
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene

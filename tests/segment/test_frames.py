@@ -24,7 +24,7 @@ from isomer.media import Frame
 from isomer.media.images.files import write_image
 from isomer.media.reading.sampling import SampledFrames
 from isomer.model.network import Isomer
-from isomer.segment import Segmenter
+from isomer.pipeline import Segmenter
 from isomer.segment.frames import open_capture, validate_frames
 
 RGBImage = NDArray[np.uint8]

@@ -20,7 +20,7 @@ from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.masks import iou
 from isomer.media import Frame, open_frames
 from isomer.media.reading.live import LiveSource, open_live
-from isomer.segment import Segmenter
+from isomer.pipeline import Segmenter
 from isomer.segment.live import Request, follow_live
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip

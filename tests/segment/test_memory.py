@@ -12,8 +12,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import iou
-from isomer.segment import Segmenter
-from isomer.segment.appearance_features import Appearance
+from isomer.pipeline import Segmenter
 from isomer.segment.memory import Memory
 from isomer.segment.network_input import NetworkInput
 
@@ -31,15 +30,15 @@ def runs(monkeypatch: pytest.MonkeyPatch) -> dict[str, int]:
     """Count the runs of stand-ins for the appearance network and the detail network."""
     counts = {"appearance": 0, "detail": 0}
 
-    def compute(image: np.ndarray, _: np.ndarray) -> Appearance:
+    def compute(image: np.ndarray, _: np.ndarray) -> np.ndarray:
         counts["appearance"] += 1
-        return Appearance(np.where(np.ptp(image[::4, ::4], axis=2) > 80, 2, -2).astype(np.float32), np.zeros((2, 2, 1)))
+        return np.where(np.ptp(image[::4, ::4], axis=2) > 80, 2, -2).astype(np.float32)
 
     def refine(_: object, image: object, rough: np.ndarray, *_others: object) -> np.ndarray:
         counts["detail"] += 1
         return rough
 
-    monkeypatch.setattr("isomer.segment.segmenter.load_appearance_network", lambda *_: compute)
+    monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: compute)
     monkeypatch.setattr("isomer.objects.detail.DetailRefiner.__call__", refine)
     return counts
 
@@ -84,9 +83,9 @@ def test_the_two_slow_networks_run_side_by_side() -> None:
         meeting.wait()
         return np.full((8, 8), 0.5, np.float32)
 
-    def compute(*_: object) -> Appearance:
+    def compute(*_: object) -> np.ndarray:
         meeting.wait()
-        return Appearance(np.full((2, 2), np.log(3), np.float32), np.zeros((1, 1, 1)))
+        return np.full((2, 2), np.log(3), np.float32)
 
     with ThreadPoolExecutor(1) as executor:
         assert Memory(compute, 48, executor).update(NetworkInput(blank, blank), predict, None, 1) == pytest.approx(0.75)

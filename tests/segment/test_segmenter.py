@@ -17,8 +17,8 @@ from isomer.flow import DISFlow, flow_to_image, frames_with_flow, select_key_fra
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
 from isomer.model.network import Isomer
+from isomer.pipeline import Segmenter
 from isomer.runtime.pytorch import TorchBackend
-from isomer.segment import Segmenter
 from isomer.segment.inference import BatchRunner
 
 Image = NDArray[np.uint8]
@@ -137,7 +137,7 @@ def test_error_in_any_stage_is_raised_unchanged(network: Isomer, images: list[Im
     failing_segmenter = segmenter(network, **{"flow": raise_error} if stage == "flow" else {})
     if stage == "network":
         raise_error.stride, raise_error.workers, raise_error.start = 32, 1, raise_error  # type: ignore[attr-defined]
-        failing_segmenter._runner = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
+        failing_segmenter._stream._runner = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
     with pytest.raises(OwnError):
         list(failing_segmenter(source()))
     assert no_threads()
@@ -175,29 +175,6 @@ def test_network_size_keeps_area_and_aspect(frame: tuple[int, int], size: int, e
     assert network_size(*frame, size, 32) == expected
 
 
-@pytest.mark.usefixtures("every_region")
-@pytest.mark.usefixtures("unrounded")
-def test_two_passes_equal_one_if_the_second_changes_nothing(
-    network: Isomer, images: list[Image], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    options: dict[str, object] = {"key_interval": 3, "views": 2, "edges": "map"}
-    expected = list(segmenter(network, **options)(images))
-    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: probability)
-    monkeypatch.setattr("isomer.segment.memory.add_logits", lambda probability, logits: probability)
-    actual = list(segmenter(network, **options, passes=2)(images))
-    assert [result.index for result in actual] == [result.index for result in expected]
-    for result_frame, expected_frame in zip(actual, expected, strict=True):
-        np.testing.assert_allclose(result_frame.probability, expected_frame.probability, atol=0.6 / 255)
-
-
-def test_removed_regions_are_missing_in_intermediate_frames_too(
-    network: Isomer, images: list[Image], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("isomer.segment.first_pass.remove_regions", lambda probability, regions: 0 * probability)
-    for result in segmenter(network, key_interval=3, passes=2)(images):
-        assert not result.probability.any()
-
-
-def test_two_passes_need_frames_that_can_be_read_twice(network: Isomer, images: list[Image]) -> None:
-    with pytest.raises(InputError, match=r"^frames: passes=2 reads them twice; pass a list or"):
-        segmenter(network, passes=2)(iter(images))
+def test_two_passes_of_earlier_versions_are_one(network: Isomer, images: list[Image]) -> None:
+    one, two = (list(segmenter(network, passes=passes)(iter(images[:3]))) for passes in (1, 2))
+    np.testing.assert_array_equal([frame.probability for frame in one], [frame.probability for frame in two])

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval
 from isomer.model.network import Isomer
-from isomer.segment import Segmenter
+from isomer.pipeline import Segmenter
 from isomer.segment.memory import RULES
 from isomer.segment.smoothing import smooth
 from isomer.synthetic.car_scene import draw_scene

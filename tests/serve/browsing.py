@@ -184,14 +184,23 @@ def click_picture(browser: Any, x: float, y: float, to: tuple[float, float] | No
 
 def drag(browser: Any, name: str, *points: tuple[float, float]) -> None:
     """Drag from one point of an element to another, both as fractions of its sides."""
-    rectangle = find_rectangle(browser, name)
-    (start, end) = [
-        (round(rectangle["x"] + u * rectangle["width"]), round(rectangle["y"] + v * rectangle["height"]))
-        for u, v in points
-    ]
+    start, end = _locate(browser, name, points)
     actions = webdriver.ActionChains(browser, duration=0).w3c_actions
     actions.pointer_action.move_to_location(*start).pointer_down().move_to_location(*end).pointer_up()
     actions.perform()
+
+
+def point_at(browser: Any, *points: tuple[float, float]) -> None:
+    """Move the mouse through points of the picture, fractions of its sides."""
+    actions = webdriver.ActionChains(browser, duration=0).w3c_actions
+    for location in _locate(browser, "picture", points):
+        actions.pointer_action.move_to_location(*location)
+    actions.perform()
+
+
+def _locate(browser: Any, name: str, points: tuple[tuple[float, float], ...]) -> list[tuple[int, int]]:
+    box = find_rectangle(browser, name)
+    return [(round(box["x"] + u * box["width"]), round(box["y"] + v * box["height"])) for u, v in points]
 
 
 def read_pixel(browser: Any, x: float, y: float) -> list[int]:

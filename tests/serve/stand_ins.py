@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
+from isomer.masks import Mask
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import extend_labels, resize_labels
@@ -41,7 +42,7 @@ class _Segmenter:
     def __init__(self, predict: Callable[[Frame], Values], has_bystanders: bool = False) -> None:
         self._predict, self._has_bystanders = predict, has_bystanders
 
-    def predict_stored_maps(self, frames: Iterable[Frame]) -> Iterator[tuple]:
+    def predict_maps(self, frames: Iterable[Frame]) -> Iterator[tuple]:
         for frame, flow in add_backward_flow(frames):
             values = self._predict(frame)
             is_main = np.arange(values.shape[1]) < values.shape[1] * (2 / 3 if self._has_bystanders else 1)
@@ -110,6 +111,13 @@ class Selector(Eraser):
     """
 
     _splits = False
+    _sides: tuple[float, ...] = (0.16,)  # of the squares that a point may mean, as fractions of the frame
+
+    def select(self, frame: int, x: float, y: float, meaning: int) -> None:
+        self.add(Correction(frame, add=((x, y),), meaning=meaning))
+
+    def list_meanings(self, frame: int, x: float, y: float, *, remove: bool) -> list[Mask]:
+        return [draw_box((x - side / 2, y - side / 2, side, side), (100, 100)) for side in self._sides]
 
     def add(self, correction: Correction) -> None:
         position = correction.frame - self.results.frame_times[0].index
@@ -141,7 +149,8 @@ class Selector(Eraser):
         if correction.mask:
             labels[labels == prompt["object_id"]] = 0
             labels[resize_labels(decode_rle(**correction.mask), values.shape) > 0] = prompt["object_id"]
-        boxes = [(x - 0.08, y - 0.08, 0.16, 0.16) for x, y in correction.add]
+        side = self._sides[correction.meaning % len(self._sides)]
+        boxes = [(x - side / 2, y - side / 2, side, side) for x, y in correction.add]
         for box in filter(None, [*boxes, correction.box]):
             labels[draw_box(box, values.shape)] = prompt["object_id"]
         small_labels = resize_labels(labels, self.results.labels[position].shape)
@@ -149,9 +158,9 @@ class Selector(Eraser):
 
 
 class Splitter(Selector):
-    """The same, but a point to add is always on a thing of its own."""
+    """The same, but a point to add is always on a thing of its own, a small or a large one."""
 
-    _splits = True
+    _splits, _sides = True, (0.16, 0.32)
 
 
 def open_color_session(*arguments: Any) -> session.Session:

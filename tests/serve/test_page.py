@@ -23,6 +23,7 @@ from browsing import (
     go_to_frame,
     is_shown,
     open_video,
+    point_at,
     read_job,
     set_control,
     until,
@@ -90,7 +91,7 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
 
         click_picture(browser, *BLUE)
         until(browser, f"{KEPT} === 'true,false'")
-        until_state(browser)
+        until_state(browser, "1 correction")
         cutout = download(browser, folder)
         assert cutout.name == "two_cutout.webm"
         browser.find_element("css selector", "[name=background][value='#ffffff']").click()
@@ -123,7 +124,7 @@ def test_every_download_opens_and_the_project_does_so_on_the_page(browser: Any, 
         click_picture(browser, *BLUE)  # takes it in
         browser.find_element("css selector", "#objects-found button").click()
         until(browser, f"{KEPT} === 'false,true'")
-        assert read_job(browser)["corrections"] == []
+        assert [correction["select"] for correction in read_job(browser)["corrections"]] == [True]
         formats = until(
             browser, "[...document.querySelectorAll('#formats [data-format]')].map((b) => b.dataset.format)"
         )
@@ -161,6 +162,7 @@ def test_a_click_changes_its_frame_at_once_and_spreads_on_the_timeline(browser: 
         until_pixel(browser, ORANGE, BLACK)
         until_state(browser, "1 correction")
         until_unreached(browser)
+        assert browser.find_element("id", "notice").text == "The change leaves no object in 10 of 10 frames."
         assert browser.find_element("css selector", "#marks .correction").get_attribute("style") == "left: 45%;"
 
 
@@ -183,14 +185,66 @@ def test_frames_are_corrected_while_the_job_runs(browser: Any, tmp_path: Path) -
         until_pixel(browser, ORANGE, WHITE)
 
 
-def test_a_click_drops_one_of_two_things_that_share_an_id(browser: Any, tmp_path: Path) -> None:
+def open_joined_squares(browser: Any, server: Server, folder: Path) -> None:
+    """Show the mask of two squares that have one ID."""
     images = two_squares(3)
     for image in images:
-        image[46:52, 50:140] = 230  # joins the squares
+        image[46:52, 50:140] = 230
+    open_video(browser, server.address, encode_images(folder / "joined.mp4", images))
+    choose(browser, "view", "mask")
+    until(browser, f"{KEPT} === 'true'")
+
+
+def until_outline(browser: Any, width: float) -> None:
+    """Wait for an outline of this fraction of the picture's width."""
+    until(browser, f"Math.abs(document.querySelector('#markers .outline path')?.getBBox().width - {width}) < 0.03")
+
+
+@pytest.mark.parametrize("has_rested", [True, False])
+def test_one_click_keeps_a_thing_and_a_second_takes_the_next(browser: Any, tmp_path: Path, has_rested: bool) -> None:
     with Server(tmp_path / "jobs", session=stand_ins.Splitter) as server:
-        open_video(browser, server.address, encode_images(tmp_path / "joined.mp4", images))
+        open_joined_squares(browser, server, tmp_path)
+        choose(browser, "tool", "only")
+        if has_rested:
+            point_at(browser, *((0.3 + step / 50, 0.4) for step in range(10)), BLUE)
+            until_outline(browser, 0.16)
+        for meaning, bridge, next_width in (0, BLACK, 0.32), (1, WHITE, 0.16), (0, BLACK, 0.32):
+            click_picture(browser, BLUE[0] + meaning / 400, BLUE[1])  # hands tremble
+            until(
+                browser,
+                f"{JOB}.then(({{ corrections }}) => corrections[0] && (corrections[0].meaning ?? 0) === {meaning})",
+            )
+            until_state(browser, "1 correction")
+            until_pixel(browser, (128 / 192, 49 / 128), bridge)
+            until_pixel(browser, BLUE, WHITE)
+            until_pixel(browser, ORANGE, BLACK)
+            if has_rested:
+                until_outline(browser, next_width)
+        requests = "performance.getEntriesByType('resource').filter(({ name }) => name.includes('meanings')).length"
+        assert browser.execute_script(f"return {requests}") <= 2
+        browser.find_element("id", "undo").click()
+        until_pixel(browser, ORANGE, WHITE)
+        assert not errors(browser)
+
+
+def test_a_second_click_takes_a_clear_thing_back_and_empty_frames_are_reported(
+    browser: Any, clip: Path, tmp_path: Path
+) -> None:
+    with Server(tmp_path / "jobs") as server:
+        open_video(browser, server.address, clip)
         choose(browser, "view", "mask")
-        until(browser, f"{KEPT} === 'true'")
+        until_pixel(browser, (0.2, 0.5), WHITE)
+        click_picture(browser, 0.2, 0.5)
+        until(browser, "document.getElementById('notice').textContent.endsWith('no object in 10 of 10 frames.')")
+        until_pixel(browser, (0.2, 0.5), BLACK)
+        click_picture(browser, 0.2, 0.5)
+        until_pixel(browser, (0.2, 0.5), WHITE)
+        until_state(browser, "1 correction")
+
+
+def test_a_click_drops_one_of_two_things_that_share_an_id(browser: Any, tmp_path: Path) -> None:
+    with Server(tmp_path / "jobs", session=stand_ins.Splitter) as server:
+        open_joined_squares(browser, server, tmp_path)
         click_picture(browser, *BLUE)
         for button, kept, state in (
             (None, "true,false", "1 correction"),

@@ -71,9 +71,11 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
         webdriver.ActionChains(browser).key_down(keys.SHIFT).send_keys(keys.TAB).key_up(keys.SHIFT).perform()
     square = (44 / 192, 60 / 128)
     until_pixel(browser, square, [255, 255, 255])
-    press(browser, keys.ENTER, *[keys.ARROW_LEFT] * 13, keys.ARROW_UP, keys.ENTER)
+    press(browser, keys.ENTER, *[keys.ARROW_LEFT] * 13, keys.ARROW_UP)
+    until(browser, "document.querySelector('#markers .outline')")
+    press(browser, keys.ENTER)
     until_pixel(browser, square, [0, 0, 0])
-    until_state(browser)
+    until_state(browser, "1 correction")
     assert browser.find_element("id", "position").text == "5 / 10"
     assert focus(browser) == "picture"
     press(browser, keys.ESCAPE)

@@ -158,6 +158,28 @@ def test_the_object_at_a_point_is_found_also_if_it_is_left_out(start: Start, tmp
     assert [client.get(f"{address}?{query}").status_code for query in ("frame=2", "x=1.5", "y=nan")] == [422] * 3
 
 
+def test_a_point_is_outlined_and_its_thing_is_split_off(start: Start, tmp_path: Path) -> None:
+    images = two_squares(2)
+    for image in images:
+        image[46:52, 50:140] = 230  # joins the squares
+    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    job = wait(client, submit(client, encode_images(tmp_path / "joined.mp4", images)))
+    address, point = f"/v1/jobs/{job['id']}", {"frame": 0, "x": 0.8, "y": 0.3}
+    [polygon] = client.get(f"{address}/corrections/meanings", params=point).json()["meanings"][0]
+    corners = np.multiply([np.min(polygon, axis=0), np.max(polygon, axis=0)], (192, 128))
+    np.testing.assert_allclose(corners, [[136, 24], [168, 56]], atol=2)
+    assert client.get(f"{address}/corrections/meanings?frame=2").status_code == 422
+
+    click = {"frame": 0, "add": [[0.8, 0.3]], "select": True}
+    assert client.post(f"{address}/corrections", json=click | {"number": 1}).status_code == 422
+    assert client.post(f"{address}/corrections", json=click).json()["corrections"] == [click]
+    object_id = client.get(f"{address}/objects/at", params=point).json()["number"]
+    kept = masks(client, job, keep=[object_id])
+    assert (kept[:, 40, 150].all(), kept[:, 60, 40].any()) == (True, False)
+    for dropped, empty in ([object_id], []), ([1, object_id], [0, 1]):
+        assert client.get(f"{address}/timeline", params={"drop": dropped}).json()["empty"] == empty
+
+
 def test_the_timeline_has_thumbnails_and_marks_the_frame_that_differs(start: Start, tmp_path: Path) -> None:
     images = two_squares(12)
     images[7][60:80, :100] = 60  # half of a square is missing

@@ -7,10 +7,15 @@ from pathlib import Path
 
 import pytest
 import stand_ins
-from serving import JobQueue, Start, TestClient, create_app, unzip, wait
+from serving import JobQueue, Start, TestClient, create_app, submit, unzip, wait
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
+
+
+def start_commercial(folder: Path) -> TestClient:
+    queue = JobQueue(folder, Limits(), VideoOptions(commercial=True), stand_ins.segment_with_names)
+    return TestClient(create_app(queue), base_url="http://localhost")
 
 
 @pytest.mark.parametrize("option", [None, "names", "commercial"])
@@ -32,10 +37,32 @@ def test_a_commercial_server_has_only_commercial_jobs_and_projects(start: Start,
         return client.get(f"/v1/jobs/{job['id']}/project").content
 
     other = start(stand_ins.segment_with_names)
-    queue = JobQueue(tmp_path / "commercial", Limits(), VideoOptions(commercial=True), stand_ins.segment_with_names)
-    with TestClient(create_app(queue), base_url="http://localhost") as client:
+    with start_commercial(tmp_path / "commercial") as client:
         project = create_project(client)
         assert json.loads(unzip(project)["square.isomer.json"])["commercial"] is True
-        response = client.post("/v1/jobs", files=video | {"project": ("project.zip", create_project(other))})
-        assert (response.status_code, response.json()["detail"][:31]) == (422, "project: not for commercial use")
+        files = video | {"project": ("project.zip", create_project(other))}
+        for response in client.post("/v1/jobs", files=files), other.post("/v1/jobs?commercial=true", files=files):
+            assert (response.status_code, response.json()["detail"][:31]) == (422, "project: not for commercial use")
     assert other.post("/v1/jobs", files=video | {"project": ("project.zip", project)}).json()["commercial"] is True
+
+
+def test_a_commercial_server_runs_no_other_weights_for_earlier_jobs(start: Start, clip: Path, tmp_path: Path) -> None:
+    client = start(stand_ins.held)
+    stand_ins.release(tmp_path / "jobs")
+    address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
+    files = {"video": clip.read_bytes(), "project": client.get(f"{address}/project").content}
+    (tmp_path / "jobs" / "released").unlink()
+    unfinished, imported = submit(client, clip), client.post("/v1/jobs", files=files).json()
+    client.__exit__(None, None, None)
+
+    with start_commercial(tmp_path / "jobs") as client:
+        job = wait(client, unfinished)
+        assert (job["commercial"], job["warning"]) == (True, "names=False commercial=True")
+        assert wait(client, imported)["error"].startswith("job: not for commercial use")
+        paths = "results/masks", "preview/0", "project", "corrections/meanings", "corrections/progress"
+        responses = [client.get(f"{address}/{path}") for path in paths]
+        responses.append(client.post(f"{address}/corrections", json={"frame": 0, "add": [[0.2, 0.5]]}))
+        refusals = {(response.status_code, response.json()["detail"][:27]) for response in responses}
+        assert refusals == {(422, "job: not for commercial use")}
+        assert client.get(address).json()["commercial"] is False
+    assert start().get(f"{address}/results/masks").status_code == 200

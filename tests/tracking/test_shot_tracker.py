@@ -57,16 +57,16 @@ def test_a_click_to_remove_leaves_most_of_an_object_about_which_sam_is_unsure(is
     def draw(left, right):
         return np.where((left <= np.arange(100)) & (np.arange(100) < right), 8, -8) * np.ones((60, 1), np.float32)
 
-    def decode(add, remove=(), box=None):
+    def decode(add=(), remove=(), box=None):
+        """The left part is a thing; from a point on the right it proposes most of the object too."""
         parts = [Candidate(draw(30, 100), 0.55), Candidate(draw(70, 100), 0.6)][: 1 + is_small_part_found]
-        return [Candidate(draw(0, 2), 0.3)] if remove else parts
+        return parts if add and add[0][0] > 0.7 else [Candidate(draw(0, 70), 0.9)]
 
     own = np.ones((60, 100), bool)
     layers = Mock(mask=own, owners=own.view(np.uint8), probability=np.float32(own), mask_of=lambda _: own)
     tracker = Mock(close_up=lambda *_: Mock(decode=decode))
-    _, logits = ClickReader(tracker, layers, 2, []).read(Prompt(0, 0, remove=((0.8, 0.5),)))
-    assert (logits[:, :70] > 0).all()
-    assert logits[30, 80] < 0
+    erased, _ = ClickReader(tracker, layers, 2, []).read(Prompt(0, 0, remove=((0.8, 0.5),)))
+    np.testing.assert_array_equal(erased.mask, draw(70, 100) > 0)
 
 
 def track_box(images):

@@ -1,9 +1,10 @@
-"""Which things of a shot are the main ones; names; the detector's inputs and outputs."""
+"""The sources of things; names; the detector's inputs and outputs."""
 
 import numpy as np
 import onnx
 import pytest
-from drawn_objects import RED, MovingBox, render_boxes
+from color_sam import ColorSam
+from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
 from isomer.flow.shot import Shot
 from isomer.masks import iou
@@ -11,46 +12,16 @@ from isomer.networks.detector import Detection, Detector
 from isomer.object_names import CATEGORY_IDS
 from isomer.object_selector import ObjectName, parse_selector
 from isomer.recipes.detr import build_detr
-from isomer.tracking.geometry import draw_box
-from isomer.tracking.things import Sighting, detect_in_frame, link_sightings, select_main
+from isomer.tracking.geometry import box_around, draw_box
+from isomer.tracking.sources import detect_in_frame, is_named_again
+from isomer.tracking.things import Sighting, Thing, link_sightings
+from isomer.tracking.tracker import Tracker
 from isomer.weights import NETWORKS
 
-CENTER, LEFT, RIGHT = (0.4, 0.2, 0.2, 0.6), (0.15, 0.2, 0.2, 0.6), (0.65, 0.2, 0.2, 0.6)
 
-
-def main_names(*frames):
-    """Return the names of the main things; a frame has a name, a box and a motion for each thing."""
-    sightings = [
-        [Sighting(position, Detection(box, {name: 0.99}), motion) for name, box, motion in frame]
-        for position, frame in enumerate(frames)
-    ]
-    return sorted(thing.name for thing in select_main(link_sightings(sightings)))
-
-
-@pytest.mark.parametrize(
-    ("frame", "names"),
-    [
-        ([], []),
-        ([("cat", CENTER, 0), ("bed", (0, 0, 1, 1), 0)], ["cat"]),
-        ([("cat", CENTER, 0), ("person", (0, 0.4, 0.4, 0.6), 0)], ["cat"]),
-        ([("person", box, 0) for box in (LEFT, CENTER, RIGHT)], ["person"] * 3),
-        ([("person", CENTER, 0.6), ("person", LEFT, 0), ("person", RIGHT, 0)], ["person"] * 3),
-        ([("person", CENTER, 1), *(("person", (x, 0.1, 0.2, 0.8), 0) for x in (0.1, 0.25, 0.55, 0.7))], ["person"]),
-        ([("person", (x, 0.1, 0.2, 0.8), 1) for x in (0.1, 0.25, 0.4, 0.55, 0.7)], ["person"] * 5),
-        ([("person", CENTER, 0), ("person", (0.9, 0.1, 0.04, 0.1), 1)], ["person"]),
-        ([("person", CENTER, 1), ("bicycle", (0.3, 0.5, 0.4, 0.4), 1)], ["bicycle", "person"]),
-        ([("person", CENTER, 1), ("bicycle", RIGHT, 0)], ["person"]),
-        ([("person", CENTER, 1), ("handbag", (0.55, 0.5, 0.1, 0.15), 1)], ["handbag", "person"]),
-        ([("sports ball", (0.4, 0.4, 0.15, 0.2), 1), ("car", LEFT, 0)], ["sports ball"]),
-    ],
-)
-def test_main_things(frame, names):
-    assert main_names(frame, frame, frame) == names
-
-
-def test_the_whole_shot_decides_about_a_name_and_a_passer_by():
-    cat = ("cat", CENTER, 0)
-    assert main_names([cat], [("dog", CENTER, 0), ("person", LEFT, 1)], [cat]) == ["cat"]
+def find_things(images, detect=lambda image: []):
+    tracker = Tracker(ColorSam(), Shot(lambda positions: [images[n] for n in positions], range(len(images))))
+    return link_sightings([detect_in_frame(tracker, 0, detect, None)])
 
 
 def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
@@ -66,23 +37,38 @@ def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
 
 def test_an_animal_at_rest_comes_before_what_seems_to_move_beside_it():
     frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (60 + 3 * n, 60))], 3), strict=True)
-    shot = Shot(lambda positions: [frames[n].image for n in positions], range(3))
-    things = link_sightings([detect_in_frame(shot, 0, lambda image: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])])
+    things = find_things([frame.image for frame in frames], lambda _: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])
     assert [thing.name for thing in things] == ["cow", ""]
 
 
-def test_a_thing_that_takes_the_place_of_the_main_one_is_main_too():
-    assert main_names(*[[("person", CENTER, 1)]] * 8, [("bus", (0.1, 0.1, 0.8, 0.8), 1)]) == ["bus", "person"]
-
-
 @pytest.mark.parametrize("speed", [0, 3])
-def test_what_moves_on_its_own_is_a_thing_without_a_name_but_a_pan_is_none(speed):
+def test_what_moves_on_its_own_is_a_thing_without_a_name_but_a_pan_is_none(speed, monkeypatch):
+    monkeypatch.setattr("isomer.tracking.sources._find_central", lambda *_: [])
     frames, truth = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (100 + speed * n, 60))], 3), strict=True)
-    shot = Shot(lambda positions: [frames[n].image[:, 2 * n : 300 + 2 * n].copy() for n in positions], range(3))
-    things = link_sightings([detect_in_frame(shot, 0, lambda image: [])])
+    things = find_things([frame.image[:, 2 * n : 300 + 2 * n].copy() for n, frame in enumerate(frames)])
     assert [thing.name for thing in things] == [""] * bool(speed)
     for thing in things:
         assert iou(draw_box(thing.sightings[0].detection.box, (192, 300)), truth[0][:, :300] > 0) > 0.6
+
+
+def test_an_unknown_thing_at_rest_in_the_middle_is_found_and_not_the_floor_below_it():
+    boxes = [MovingBox(BLUE, (320, 80), lambda n: (0, 112)), MovingBox(RED, (90, 60), lambda n: (110, 45))]
+    frames, truth = zip(*render_boxes(boxes, 2), strict=True)
+    (thing,) = find_things([frame.image for frame in frames])
+    assert iou(draw_box(thing.sightings[0].detection.box, truth[0].shape), truth[0] == 2) > 0.9
+
+
+@pytest.mark.parametrize("second_name", ["person", "bird"])
+def test_the_second_look_shows_the_thing_in_the_middle_with_half_of_the_view(second_name):
+    ((frame, truth),) = render_boxes([MovingBox(RED, (40, 48), lambda n: (20, 30))], 1)
+
+    def detect(view):
+        box = box_around(np.ptp(view, axis=2) > 70)
+        assert box == pytest.approx((0.375, 0.25, 0.25, 0.5), abs=0.02)
+        return [Detection(box, {second_name: 0.9})]
+
+    thing = Thing([Sighting(0, Detection(box_around(truth > 0), {"person": 0.9}))])
+    assert is_named_again(thing, Shot(lambda _: [frame.image], range(1)), detect) == (second_name == "person")
 
 
 def test_names_in_any_case_and_in_the_plural():

@@ -25,15 +25,12 @@ from isomer.media import (
 )
 from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
-from isomer.networks.detector import load_detector
 from isomer.objects.tracked_object import FrameTime
-from isomer.options import SegmenterOptions
 from isomer.pipeline import identify_objects, read_results, segment_frames, write_outputs
 from isomer.pipeline.outputs import SegmentedFrames
-from isomer.pipeline.store import create_results
+from isomer.pipeline.points import select_at_points
+from isomer.pipeline.store import load_stream
 from isomer.results import Results
-from isomer.runtime import Runtime
-from isomer.segment import Segmenter
 
 _log = logging.getLogger(__name__)
 
@@ -99,10 +96,7 @@ class BatchWorker:
         """Load the model; raises InputError for all problems, because every worker has the same ones."""
         options = self._options
         try:
-            if options.uses_detector:
-                load_detector(Runtime.from_options(options))
-                return
-            self._segmenter = Segmenter(**options.as_dict(SegmenterOptions))
+            self._stream = load_stream(options)
         except InputError:
             raise
         except Exception as error:  # of a backend's library
@@ -127,13 +121,10 @@ class BatchWorker:
         """Segment a video, unless it needs sharding."""
         options = self._options
         frames = self._open(video)
-        if options.uses_detector:
-            with create_results(frames, options, only_selected=True) as results:
-                return self._write(video, frames, read_results(frames, results, options))
-        can_split = options.preset_values.passes == 1 and options.start is None and options.end is None
+        can_split = not options.needs_choice and options.start is None and options.end is None
         if can_split and 0 < options.shard < (frames.count or 0):
             return NeedsSharding(frames.count or 0)
-        return self._write(video, frames, segment_frames(self._segmenter, frames, options))
+        return self._write(video, frames, segment_frames(frames, options, self._stream))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
         """Segment a shard into `folder`, unless it is there; see `isomer.batch.shards`."""
@@ -144,7 +135,8 @@ class BatchWorker:
         (start, stop), stride = shard.needed, options.stride
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
         frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
-        stream = self._segmenter.predict_stored_maps(frames, flow=False, bystanders=options.needs_tracking)
+        assert self._stream is not None
+        stream = self._stream.predict_maps(frames, flow=False, bystanders=options.needs_tracking)
         with Results() as results, closing(stream):
             for frame, values, main_values, _ in islice(stream, shard.start - start, shard.stop and shard.stop - start):
                 results.append(FrameTime(frame.index, frame.time), values, main_values)
@@ -160,6 +152,7 @@ class BatchWorker:
                 _append(results, archive)
             if options.needs_tracking:
                 identify_objects(frames, results)
+                options = select_at_points(frames, results, options)
             result = self._write(video, frames, read_results(frames, results, options))
         shutil.rmtree(folder, ignore_errors=True)
         return result

@@ -28,9 +28,9 @@ from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.pipeline import segment_video
 from isomer.pipeline.outputs import segment_frames, write_outputs
+from isomer.pipeline.store import load_stream
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
-from isomer.segment.segmenter import Segmenter
 from isomer.timing import record_stages, timed
 
 if TYPE_CHECKING:
@@ -152,7 +152,9 @@ class _Run:
     def __init__(self, configuration: SegmenterOptions, video: str | Path, output_format: str):
         self._video, self._format_name, self._format = video, output_format, find_format(output_format)
         self._options = configuration.as_dict(SegmenterOptions)
-        self._segmenter = Segmenter(**self._options | {"ahead": 0})  # without threads, stages do not slow each other
+        self._stream = load_stream(
+            VideoOptions(**self._options | {"ahead": 0})
+        )  # without threads, stages do not slow each other
         values = configuration.preset_values
         backend = configuration.backend
         if isinstance(backend, str):
@@ -180,7 +182,7 @@ class _Run:
         options = VideoOptions(**self._options)
         with tempfile.TemporaryDirectory() as folder:
             output = self._format, Path(folder) / f"clip{self._format.suffix}"
-            return write_outputs(frames, segment_frames(self._segmenter, frames, options), [output], options)
+            return write_outputs(frames, segment_frames(frames, options, self._stream), [output], options)
 
     def time_parts(self) -> None:
         """Run the network alone, because timing its parts slows it down."""

@@ -49,7 +49,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.errors import InputError
     from isomer.media import RenderOptions, find_format, open_outputs, output_paths
     from isomer.media.reading.live import OverlayWindow, open_live
-    from isomer.segment import Segmenter
+    from isomer.pipeline import Segmenter
 
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, formats=options.formats)

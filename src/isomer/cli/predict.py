@@ -25,7 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--sequences", nargs="+", default=[], metavar="NAME", help="names, a list file or davis16-val (default: all)"
     )
     add_json_argument(parser)
-    add_options(parser, VideoOptions, only=(*get_options(SegmenterOptions), "max_pixels"))
+    add_options(parser, VideoOptions, only=(*get_options(SegmenterOptions), "max_pixels", "keep", "drop", "commercial"))
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -33,21 +33,27 @@ def run(arguments: argparse.Namespace) -> int:
     import hashlib
 
     from isomer.model.weights import find_checkpoint
-    from isomer.segment import Segmenter
-    from isomer.segment.dataset import SETTINGS, check_dataset, predict_dataset, read_settings
+    from isomer.pipeline import Segmenter
+    from isomer.pipeline.dataset import SETTINGS, check_dataset, other_settings, predict_dataset, read_settings
 
     options = parse_options(VideoOptions, arguments)
     earlier = read_settings(arguments.out)
     if earlier:
         options = resume_options(options, earlier, arguments.out / SETTINGS, PREDICTIONS, ["weights"])
-    weights = find_checkpoint(str(options.preset_values.model))
+    weights = None if options.commercial else find_checkpoint(str(options.preset_values.model))
     settings = output_settings(options, SegmenterOptions, ("ahead", "quality"))  # which do not change the maps
+    choice = {
+        name: value for name in ("keep", "drop", "commercial") if (value := getattr(options, name)) or name in earlier
+    }
+    settings |= {name: value if isinstance(value, bool) else list(value) for name, value in choice.items()}
+    if earlier and choice.keys() - earlier.keys():
+        raise other_settings(arguments.out)
     if weights is not None:
         settings["weights"] = hashlib.sha256(weights.read_bytes()).hexdigest()
         if settings["weights"] == earlier.get("weights"):
             settings["model"] = earlier.get("model", settings["model"])  # the same file, but perhaps moved
     check_dataset(arguments.dataset, arguments.out, settings, arguments.sequences)
-    segmenter = Segmenter(**options.as_dict(SegmenterOptions))
+    segmenter = Segmenter(**options.as_dict(SegmenterOptions) | choice)
     sequences = []
     for sequence in predict_dataset(
         arguments.dataset, arguments.out, segmenter, settings, arguments.sequences, options.max_pixels

@@ -24,6 +24,7 @@ class Correction:
         holds: In projects of format 1: whether the correction holds through the shot, and does not fade.
         detail: In projects of format 1: whether the detail network refines what was redrawn.
         follows: In projects of format 1: whether an added object is followed through the shot.
+        meaning: Which of the things that the points may mean, such as a shirt and its wearer; 0 for the likeliest.
     """
 
     frame: int
@@ -36,6 +37,7 @@ class Correction:
     redraw: bool = False
     detail: bool = True
     follows: bool = True
+    meaning: int = 0
 
     @property
     def changes_frame(self) -> bool:
@@ -55,6 +57,7 @@ class Correction:
             "redraw": self.redraw,
             "detail": self.redraw and self.detail,
             "follows": self.may_add and self.follows,
+            "meaning": self.meaning,
         }
         return {keys.get(name, name): value for name, value in vars(self).items() if is_needed.get(name, True)}
 
@@ -76,6 +79,7 @@ class Correction:
             holds=bool(content.get("holds", holds)),
             redraw=bool(content.get("redraw")),
             detail=bool(content.get("detail", not content.get("redraw"))),
+            meaning=int(content.get("meaning", 0)),
         )
         if any(
             not 0 <= value <= 1

@@ -83,7 +83,7 @@ class VideoObjects:
         """Return the IDs of the objects that one value of `keep` or `drop` selects."""
         selector = parse_selector(text)
         if isinstance(selector, FramePoint):
-            return {self._find_at_point(argument, text, selector)}
+            return {self.find_at_point(argument, text, selector)}
         if isinstance(selector, ObjectName):
             return self._find_by_name(argument, text, selector.name)
         if isinstance(selector, int):
@@ -108,7 +108,8 @@ class VideoObjects:
             raise ArgumentError(argument, text, f"no {name} among the objects; {remedy}")
         return {obj.id for obj in self.objects if obj.name == name}
 
-    def _find_at_point(self, argument: str, text: str, point: FramePoint) -> int:
+    def find_at_point(self, argument: str, text: str, point: FramePoint) -> int:
+        """Return the ID of the object at the point of an argument; ArgumentError if there is none."""
         try:
             position, point = position_of(self.frame_times, point.time), point.in_fractions(None)
         except ValueError as error:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import closing
 from itertools import starmap
 from pathlib import Path
@@ -11,16 +11,20 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.errors import ArgumentWarning
 from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame, open_outputs
+from isomer.media.labels import object_ids
 from isomer.media.writing.stream import warn_if_empty, write_frames
 from isomer.objects.tracked_object import LazyMaps, MapSequence
 from isomer.options import VideoOptions, parse_crop
-from isomer.pipeline.store import segment_to_results
+from isomer.pipeline.points import Location, select_at_points
+from isomer.pipeline.store import create_results, load_stream
 from isomer.prefetch import prefetch
+from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.segment import Segmenter
 from isomer.segment.edges import EdgeRefiner
+from isomer.segment.stream import Stream
 from isomer.spool import probability_from_uint8, probability_to_uint8
 
 SegmentedFrames = Generator[SegmentedFrame, None, None]
@@ -29,29 +33,31 @@ _LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have foun
 
 
 def segment_frames(
-    segmenter: Segmenter, frames: Iterable[Frame], options: VideoOptions, on_frame: Callable[[], object] = lambda: None
+    frames: Iterable[Frame],
+    options: VideoOptions,
+    stream: Stream | None = None,
+    at: Location | None = None,
+    progress: bool = False,
 ) -> SegmentedFrames:
-    """Yield the segmented frames of a video; unless objects are selected, each at once and without storing it.
+    """Yield the segmented frames of a video: each at once, unless the options need the results of all.
 
     Args:
-        segmenter: Segments the frames.
-        frames: Frames of the video; read twice if objects are selected.
-        options: Options of objects, edges and the threshold.
-        on_frame: Called after each frame that the network has processed.
+        frames: Frames of the video; they may be read several times.
+        options: Options of the segmentation.
+        stream: Result of `load_stream` for these options; None to load it.
+        at: Point on the one object to segment.
+        progress: Whether to show bars on standard error.
 
     Raises:
-        ArgumentError: `keep` or `drop` names an object that does not exist.
+        ArgumentError: `keep`, `drop` or `at` names an object that does not exist.
     """
-    if options.needs_tracking:
-        with Results(threshold=options.threshold) as results:
-            segment_to_results(segmenter, frames, results, lambda _: on_frame())
-            yield from read_results(frames, results, options)
+    stream = stream or load_stream(options)
+    if at or options.needs_results or stream is None:
+        with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
+            yield from read_results(frames, results, select_at_points(frames, results, options, at, progress), progress)
         return
-    with closing(segmenter(frames)) as stream:
-        for frame in _warn_if_empty(stream, options.threshold, frames):
-            yield frame
-            del frame
-            on_frame()
+    with closing(stream.segment(frames)) as segmented:
+        yield from _count(_warn_if_empty(segmented, options.threshold, frames), frames, progress)
 
 
 def select_maps(results: Results, options: VideoOptions) -> MapSequence:
@@ -73,7 +79,7 @@ def select_maps(results: Results, options: VideoOptions) -> MapSequence:
 
 
 def read_results(
-    frames: Iterable[Frame], results: Results, options: VideoOptions, on_frame: Callable[[], object] = lambda: None
+    frames: Iterable[Frame], results: Results, options: VideoOptions, progress: bool = False
 ) -> SegmentedFrames:
     """Yield the segmented frames of a video from its results; the arguments are those of `segment_frames`."""
     maps = select_maps(results, options)
@@ -98,10 +104,12 @@ def read_results(
         is_all_dropped = selected == set() and bool(results.objects.objects)
         if is_all_dropped:
             warnings.warn("keep and drop leave no object", stacklevel=2)
-        for frame in stream if is_all_dropped else _warn_if_empty(stream, options.threshold, frames):
-            yield frame
-            del frame
-            on_frame()
+        elif options.drop and (count := _count_emptied(results, options)):
+            warnings.warn(
+                ArgumentWarning("drop", f"leaves no object in {count} of {len(results)} frames"), stacklevel=2
+            )
+        checked = stream if is_all_dropped else _warn_if_empty(stream, options.threshold, frames)
+        yield from _count(checked, frames, progress)
 
 
 def write_outputs(
@@ -130,6 +138,21 @@ def choose_formats(formats: Sequence[str], output: str | Path | None, background
     names = [name for name, form in OUTPUT_FORMATS.items() if Path(form.suffix).suffix == suffix]
     names.sort(key=lambda name: has_background and not OUTPUT_FORMATS[name].shows_background)
     return names[:1] or formats
+
+
+def _count_emptied(results: Results, options: VideoOptions) -> int:
+    """Return the number of frames in which `drop` takes all that `keep` has left."""
+    objects = results.objects
+    kept, left = (objects.select(options.keep or ["all"], drop) or set() for drop in ((), options.drop))
+    return sum(bool(ids & kept and not ids & left) for ids in (set(object_ids(labels)) for labels in results.labels))
+
+
+def _count(stream: Iterable[SegmentedFrame], source: Iterable[Frame], progress: bool) -> SegmentedFrames:
+    with Progress(getattr(source, "count", None) if progress else None, "frame", shown=progress) as bar:
+        for frame in stream:
+            yield frame
+            del frame
+            bar.step()
 
 
 def _warn_if_empty(stream: Iterable[SegmentedFrame], threshold: float, source: Iterable[Frame]) -> SegmentedFrames:

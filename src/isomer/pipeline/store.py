@@ -1,77 +1,133 @@
-"""Segment a video into its results: the command, a batch and the server all do it here."""
+"""Segment a video into its results: the command, Python, a batch and the server all do it here.
+
+This is the only place that knows which sources the options allow.
+"""
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 
+from isomer.errors import ArgumentWarning
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
-from isomer.media import Frame, FrameSource
+from isomer.media import Frame
 from isomer.networks.detector import load_detector
+from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_tracker import VideoTracker
-from isomer.options import SegmenterOptions, VideoOptions
-from isomer.pipeline.detection import detect_to_results
+from isomer.options import SegmenterOptions, VideoOptions, parse_crop
+from isomer.pipeline.choosing import draw_choice, read_wish, store_canvas
 from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.segment import Segmenter
-from isomer.segment.pass_progress import FramesWithProgress
+from isomer.segment.frames import CheckedFrames
+from isomer.segment.stream import Stream
 from isomer.spool import probability_from_uint8
+from isomer.tracking.canvas import Canvas
 from isomer.tracking.session import Session
+from isomer.tracking.shots import store_empty_frames
+
+_STREAM_OPTIONS = ("model", "size", "flow", "max_step", "views", "smoothing", "passes", "batch")
+_STREAMING = 0.3  # fraction of the time of a choice, roughly
 
 
-def segment_to_results(
-    segmenter: Segmenter,
+def load_stream(options: VideoOptions) -> Stream | None:
+    """Load the networks that options need first; return the stream, or None if they rule it out."""
+    if options.uses_detector:
+        load_detector(Runtime.from_options(options))  # its download has a bar of its own
+    return None if options.commercial else Stream(options)
+
+
+def create_results(
+    frames: Iterable[Frame],
+    options: VideoOptions,
+    progress: bool = False,
+    *,
+    stream: Stream | None = None,
+    only_selected: bool = False,
+) -> Results:
+    """Segment a video into temporary results; `progress` shows a bar on standard error. See `fill_results`."""
+    results, stream = Results(threshold=options.threshold), stream or load_stream(options)
+    with Progress(getattr(frames, "count", None) if progress else None, "frame", shown=progress) as bar:
+        fill_results(frames, results, options, stream, on_progress=bar.advance_to, only_selected=only_selected)
+    return results
+
+
+def fill_results(
     frames: Iterable[Frame],
     results: Results,
+    options: VideoOptions,
+    stream: Stream | None,
     on_frame: Callable[[Frame], object] = lambda frame: None,
+    on_progress: Callable[[float], object] = lambda frames: None,
+    *,
+    only_selected: bool = False,
 ) -> None:
     """Segment a video, store its maps, and give its objects their IDs.
 
     Args:
-        segmenter: Segments the frames.
-        frames: Frames of the video.
+        frames: Frames of the video; a choice reads them many times, so they should be able to seek.
         results: Empty results, which receive the maps, the objects and the cuts.
+        options: Options of the segmentation.
+        stream: Result of `load_stream` for these options.
         on_frame: Called with each frame as soon as its maps are the last ones of `results`.
+        on_progress: Called with the work that is done, in frames: it rises to their number.
+        only_selected: Whether the results may lack the objects that outputs with these options do not show.
+
+    Raises:
+        InputError: The frames are invalid, or nothing of a name in `keep` is found.
     """
 
+    def report(frame: Frame) -> None:
+        on_frame(frame)
+        on_progress(len(results))
+
+    if stream and not options.needs_choice:
+        _store_stream(stream, frames, results, report)
+        return
+    window = None if options.crop is None else parse_crop(str(options.crop))
+    parts, runtime = CheckedFrames(frames, window), Runtime.from_options(options)
+    with Results(threshold=options.threshold) as streamed:
+        if stream:
+            _store_stream(stream.without_crop(), parts, streamed, lambda _: on_progress(_STREAMING * len(streamed)))
+        else:
+            _warn_unused(options)
+            store_empty_frames(parts, streamed)
+        start = _STREAMING * len(streamed) if stream else 0
+
+        def advance(fraction: float) -> None:
+            on_progress(start + fraction * (len(streamed) - start))
+
+        with Canvas(streamed, DetailRefiner(options.preset_values.detail, runtime)) as canvas:
+            draw_choice(parts, canvas, options, read_wish(options, only_selected), advance)
+            for frame in store_canvas(frames, canvas, results, window):
+                on_frame(frame)
+        on_progress(len(results))
+
+
+def _store_stream(
+    stream: Stream, frames: Iterable[Frame], results: Results, on_frame: Callable[[Frame], object]
+) -> None:
     def store() -> Iterator[tuple[Frame, Flow | None]]:
-        for frame, values, main_values, flow in stream:
+        for frame, values, main_values, flow in maps:
             results.append(FrameTime(frame.index, frame.time), values, main_values)
             on_frame(frame)
             yield frame, flow
 
-    with closing(segmenter.predict_stored_maps(frames)) as stream:
+    with closing(stream.predict_maps(frames)) as maps:
         _identify(store(), results)
 
 
-def create_results(
-    frames: FrameSource, options: VideoOptions, progress: bool = False, *, only_selected: bool = False
-) -> Results:
-    """Load the networks and segment a video into temporary results.
-
-    Args:
-        frames: Frames of the video.
-        options: Options of the segmentation.
-        progress: Whether to show a bar on standard error.
-        only_selected: Whether the results may lack the objects that outputs with these options do not show.
-    """
-    results = Results(threshold=options.threshold)
-    if options.uses_detector:
-        load_detector(Runtime.from_options(options))  # its download has a bar of its own
-        with Progress(frames.count, "frame", shown=progress) as bar:
-            detect_to_results(frames, results, options, on_progress=bar.advance_to, only_selected=only_selected)
-        return results
-    segmenter = Segmenter(**options.as_dict(SegmenterOptions))
-    with Progress(frames.count, "frame", shown=progress) as bar:
-        counted = FramesWithProgress(frames, options.preset_values.passes, progress)
-        segment_to_results(segmenter, counted, results, lambda _: bar.step())
-    return results
+def _warn_unused(options: VideoOptions) -> None:
+    defaults = VideoOptions(quality=options.quality, commercial=True).as_dict(SegmenterOptions)
+    for name, value in options.as_dict(SegmenterOptions).items():
+        if name in _STREAM_OPTIONS and value != defaults[name]:
+            warnings.warn(ArgumentWarning(name, "has no effect, because the detector finds the objects"), stacklevel=3)
 
 
-def open_session(frames: FrameSource, results: Results, options: VideoOptions) -> Session:
+def open_session(frames: Iterable[Frame], results: Results, options: VideoOptions) -> Session:
     """Return a session that corrects results."""
     return Session(frames, results, detail=options.preset_values.detail, runtime=Runtime.from_options(options))
 

@@ -15,18 +15,14 @@ from isomer.flow import FlowEstimator
 from isomer.media import FrameSource, find_format, open_frames, output_paths
 from isomer.media.reading.sampling import resolve_timecode, select_frames
 from isomer.media.writing.formats import warn_unused_options
-from isomer.object_selector import format_point, parse_point, to_fractions
-from isomer.objects.video_objects import position_of
+from isomer.object_selector import format_point, to_fractions
 from isomer.option_group import document_options
-from isomer.options import SegmenterOptions, VideoOptions
-from isomer.pipeline.outputs import SegmentedFrames, choose_formats, read_results, segment_frames, write_outputs
+from isomer.options import VideoOptions
+from isomer.pipeline.outputs import choose_formats, read_results, segment_frames, write_outputs
+from isomer.pipeline.points import Location, check_location, has_points, select_at_points
 from isomer.pipeline.projects import open_project
-from isomer.pipeline.store import create_results, finish_tracking, open_session
-from isomer.progress import Progress
 from isomer.results import Results
 from isomer.results.project import is_project
-from isomer.segment import Segmenter
-from isomer.segment.pass_progress import FramesWithProgress
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -94,7 +90,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     fps: str | float | None = VideoOptions.fps,
     names: bool = VideoOptions.names,
     commercial: bool = VideoOptions.commercial,
-    at: str | tuple[float, float, int | float | str] | None = None,
+    at: Location | None = None,
     progress: bool = False,
 ) -> Summary:
     """Segment the main object of a video and write an overlay, masks or other outputs.
@@ -118,8 +114,8 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
         raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")
     if at and is_project(video):
         raise ArgumentError("at", at, "not for project files; use isomer correct --add")
-    if at and (keep or drop or crop):
-        raise ArgumentError("at", at, "cannot be combined with keep, drop or crop; leave them out")
+    if at:
+        check_location(at, options)
     output_formats = [find_format(name) for name in dict.fromkeys(formats)]
     warn_unused_options(options, output_formats)
     image16 = any(form.needs_image16 for form in output_formats)
@@ -135,45 +131,16 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
         keep, drop = (_in_fractions(name, getattr(options, name), frames) for name in ("keep", "drop"))
         options = replace(options, keep=keep, drop=drop)
         paths = output_paths(frames, output, output_formats)
-        if at:
-            segmented = _segment_at(frames, str(format_point(at)), options, progress)
+        if results is None:
+            point = at and _in_fractions("at", [format_point(at)], frames)[0]
+            segmented = segment_frames(frames, options, at=str(point) if point else None, progress=progress)
         else:
-            segmented = _segment(frames, results, options, progress)
+            if has_points(options):  # they change IDs, and the project shall stay as it is
+                results = stack.enter_context(results.copy())
+                options = select_at_points(frames, results, opened.project.under_terms(options), progress=progress)
+            segmented = read_results(frames, results, options, progress)
         count = write_outputs(frames, segmented, zip(output_formats, paths, strict=True), options)
     return Summary(paths, count, time.perf_counter() - started)
-
-
-def _segment(frames: FrameSource, results: Results | None, options: VideoOptions, progress: bool) -> SegmentedFrames:
-    """Yield the frames of stored results, or of the network if there are none."""
-    if results is None and options.uses_detector:
-        with create_results(frames, options, progress, only_selected=True) as detected:
-            yield from _segment(frames, detected, options, progress)
-        return
-    segmenter = Segmenter(**options.as_dict(SegmenterOptions)) if results is None else None
-    with Progress(frames.count, "frame", shown=progress) as bar:
-        if segmenter:
-            counted = FramesWithProgress(frames, options.preset_values.passes, progress)
-            yield from segment_frames(segmenter, counted, options, bar.step)
-        elif results is not None:
-            yield from read_results(frames, results, options, bar.step)
-
-
-def _segment_at(frames: FrameSource, text: str, options: VideoOptions, progress: bool) -> SegmentedFrames:
-    """Yield the frames with the one object at a point."""
-    try:
-        point = parse_point(resolve_timecode(text, frames)).in_fractions(frames.size)
-    except ValueError as error:
-        raise ArgumentError("at", text, str(error)) from None
-    with create_results(frames, options, progress) as results:
-        try:
-            index = results.frame_times[position_of(results.frame_times, point.time)].index
-        except ValueError as error:
-            raise ArgumentError("at", text, str(error)) from None
-        with open_session(frames, results, options) as session:
-            if not (object_id := session.select(index, point.x, point.y)):
-                raise ArgumentError("at", text, f"no object at this point of frame {index}; choose another")
-            finish_tracking(session, progress)
-        yield from _segment(frames, results, replace(options, keep=(object_id,)), progress)
 
 
 def _in_fractions(name: str, selectors: Sequence[str | int], frames: FrameSource) -> Sequence[str | int]:

@@ -253,6 +253,11 @@ class Results:
         names = {file.name for file in folder.iterdir()} if folder.exists() else ()
         return [position for position in range(len(self)) if f"{position:05d}.png" in names]
 
+    def count_emptied(self, number: int) -> int:
+        """Return the number of frames that had an object before a step, and have none after it."""
+        before, after = (self.at_step(step).labels for step in (number - 1, number))
+        return sum(bool(before[n].any() and not after[n].any()) for n in self.changed_positions(number))
+
     # Writing
 
     def append(

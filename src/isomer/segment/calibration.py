@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 from isomer.media import open_frames
-from isomer.options import VideoOptions
+from isomer.options import SegmenterOptions, VideoOptions
 from isomer.segment.network_input import NetworkInput
-from isomer.segment.segmenter import Segmenter
+from isomer.segment.stream import Stream
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -34,10 +34,10 @@ def calibration_samples(
         InputError: A video is invalid; raised before the first sample.
     """
     sources = [open_frames(video, max_pixels) for video in videos]
-    segmenter = Segmenter(network, backend="torch", device="cpu", key_interval=1)
+    stream = Stream(SegmenterOptions(model=network, backend="torch", device="cpu", key_interval=1))
     for source in sources:
         count = max(_TOTAL_SAMPLES // len(sources), _MIN_SAMPLES_PER_VIDEO)
-        yield from _select_evenly(segmenter.network_inputs(source), count)
+        yield from _select_evenly(stream.network_inputs(source), count)
 
 
 def _select_evenly(items: Iterable[_T], max_count: int) -> list[_T]:

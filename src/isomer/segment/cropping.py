@@ -48,16 +48,22 @@ def crop_frames(frames: Iterable[Frame], window: Window) -> Iterator[Frame]:
 def restore_maps(maps: FrameMaps, window: Window) -> FrameMaps:
     """Return the maps of the whole frame from those of its part; the rest is certainly background."""
     whole = _whole_frame(maps.frame)
-
-    def place(values: NDArray[np.uint8]) -> NDArray[np.uint8]:
-        placed = np.zeros(whole.size[::-1], np.uint8)
-        placed[window] = cv2.resize(values, maps.frame.size)
-        return placed
-
-    main_values = place(maps.main_values)
+    main_values = place_in_frame(maps.main_values, window, whole)
     return FrameMaps(
-        whole, main_values if maps.values is maps.main_values else place(maps.values), main_values, maps.flow
+        whole,
+        main_values if maps.values is maps.main_values else place_in_frame(maps.values, window, whole),
+        main_values,
+        maps.flow,
     )
+
+
+def place_in_frame(
+    values: NDArray[np.uint8], window: Window, frame: Frame, interpolation: int = cv2.INTER_LINEAR
+) -> NDArray[np.uint8]:
+    """Return a map of a window, of any size, as one of the whole frame."""
+    placed = np.zeros(frame.size[::-1], np.uint8)
+    placed[window] = cv2.resize(values, placed[window].shape[::-1], interpolation=interpolation)
+    return placed
 
 
 class WholeBackwardFlow(BackwardFlow):

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
+from isomer.masks import Window
 from isomer.media import Frame
+from isomer.media.frame import seek_frames
 from isomer.media.images.decoded import YUVImage
+from isomer.segment.cropping import crop_frames
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -50,6 +53,26 @@ def validate_frames(frames: Iterable[AnyFrame]) -> Iterator[Frame]:
         return _validate_each(iter(frames))
     except TypeError:
         raise InputError(f"frames: an object of type {type(frames).__name__}; {_EXPECTED}") from None
+
+
+class CheckedFrames:
+    """The validated frames of a video, or a window of each, as often as they are read; they seek if the source can."""
+
+    def __init__(self, frames: Iterable[AnyFrame], window: Window | None = None) -> None:
+        self._frames, self._window, self.path = frames, window, getattr(frames, "path", None)
+
+    def __iter__(self) -> Iterator[Frame]:
+        return self._crop(validate_frames(self._frames))
+
+    def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+        """See `isomer.media.frame.seek_frames`; the frames have been read before."""
+        if hasattr(self._frames, "seek"):
+            return self._crop(seek_frames(cast("Iterable[Frame]", self._frames), index, time))
+        items = ((n, item) for n, item in enumerate(self._frames) if getattr(item, "index", n) >= index)
+        return self._crop(seek_frames((_copy_frame(item, position) for position, item in items), index, time))
+
+    def _crop(self, frames: Iterator[Frame]) -> Iterator[Frame]:
+        return frames if self._window is None else crop_frames(frames, self._window)
 
 
 def _read_capture(capture: cv2.VideoCapture) -> Iterator[NDArray[np.uint8]]:

@@ -9,7 +9,6 @@ from collections.abc import Callable
 from concurrent.futures import Executor
 from dataclasses import dataclass
 from functools import partial
-from typing import Generic, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,12 +16,11 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence, extend
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability
-from isomer.segment.appearance_features import Appearance, AppearanceFunction, add_logits
+from isomer.masks import Logits, Probability
+from isomer.segment.appearance_features import AppearanceFunction, add_logits, follow_logits
 from isomer.segment.network_input import NetworkInput
+from isomer.segment.pages import leave_out_page
 from isomer.timing import timed
-
-_Result = TypeVar("_Result")
 
 
 @dataclass(frozen=True)
@@ -45,10 +43,10 @@ RULES = MemoryRules()
 
 
 @dataclass
-class _Recalled(Generic[_Result]):
+class _Recalled:
     """A network's result for an earlier key frame."""
 
-    result: _Result
+    result: NDArray[np.float32]
     age: int = 0  # in frames
     link: Correspondence | None = None  # from the present key frame to that one
 
@@ -65,9 +63,6 @@ class Memory:
         compute_appearance: Runs the appearance network; None for no second opinion.
         key_interval: Largest distance in frames between two runs of the main network.
         executor: Runs the appearance network beside the main network; None to run one after the other.
-
-    Attributes:
-        appearance: The appearance network's result, as it lies in the last key frame.
     """
 
     def __init__(
@@ -76,9 +71,8 @@ class Memory:
         self._compute_appearance, self._key_interval = compute_appearance, key_interval
         self._executor = executor
         self._last_map: Probability = np.zeros((1, 1), np.float32)  # of the main network, in the key frame before
-        self._map: _Recalled[Probability] | None = None
-        self._opinion: _Recalled[Appearance] | None = None
-        self.appearance: Appearance | None = None
+        self._map: _Recalled | None = None
+        self._opinion: _Recalled | None = None
 
     @timed("memory")
     def update(
@@ -92,19 +86,21 @@ class Memory:
             backward: Correspondence to the key frame before; None to start anew, after a cut and at an anchor.
             frames: Distance to that key frame.
         """
-        self.appearance = self._recall_opinion(backward, frames) if backward and self._opinion else None
-        compute_appearance = self._start_appearance(inputs) if self.appearance is None else None
+        opinion = self._recall_opinion(backward, frames) if backward and self._opinion else None
+        compute_appearance = self._start_appearance(inputs) if opinion is None else None
         probability = self._recall_map(backward, frames) if backward else None
         if probability is None:
             probability = predict()
             self._map = _Recalled(probability)
         self._last_map = probability
         if compute_appearance is not None:
-            self.appearance = compute_appearance()
-            self._opinion = _Recalled(self.appearance)
-        return probability if self.appearance is None else add_logits(probability, self.appearance.logits)
+            opinion = compute_appearance()
+            self._opinion = _Recalled(opinion)
+        if opinion is not None:
+            probability = add_logits(probability, opinion)
+        return leave_out_page(probability, inputs.images[0])
 
-    def _start_appearance(self, inputs: NetworkInput) -> Callable[[], Appearance] | None:
+    def _start_appearance(self, inputs: NetworkInput) -> Callable[[], Logits] | None:
         """Return a function that waits for the appearance network; None if there is none."""
         if self._compute_appearance is None:
             return None
@@ -119,13 +115,13 @@ class Memory:
         link, probability = self._map.advance(backward, frames), self._map.result
         return None if has_changed(probability, link) else resize_map(carry(probability, link), *probability.shape)
 
-    def _recall_opinion(self, backward: Correspondence, frames: int) -> Appearance | None:
+    def _recall_opinion(self, backward: Correspondence, frames: int) -> Logits | None:
         """Return the appearance network's last result as it lies in this frame, or None if it is stale."""
         assert self._opinion is not None
-        link, appearance = self._opinion.advance(backward, frames), self._opinion.result
-        is_object = (carry(appearance.logits, link) > 0) | (carry(self._last_map, backward) >= 0.5)
+        link, logits = self._opinion.advance(backward, frames), self._opinion.result
+        is_object = (carry(logits, link) > 0) | (carry(self._last_map, backward) >= 0.5)
         is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > RULES.max_object_change
-        return None if is_stale else appearance.follow(link)
+        return None if is_stale else follow_logits(logits, link)
 
 
 def has_changed(probability: Probability, link: Correspondence) -> bool:

@@ -9,9 +9,11 @@ from pydantic import BaseModel
 
 from isomer.serve.answers import Route, describe_body, describe_errors
 from isomer.serve.corrections import describe_correction, receive_correction
+from isomer.serve.edit_tasks import Outline
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import find_finished_job, find_job
 from isomer.serve.jobs import Job, JobState
+from isomer.serve.result_routes import Coordinate
 
 
 class CorrectionProgress(BaseModel):
@@ -21,6 +23,12 @@ class CorrectionProgress(BaseModel):
     progress: float
     reached: list[tuple[int, int]]
     error: str | None
+
+
+class Meanings(BaseModel):
+    """The things that a click may mean, the likeliest first; each is a list of polygons of points x, y as fractions."""
+
+    meanings: list[Outline]
 
 
 def create_correction_router(queue: JobQueue) -> APIRouter:
@@ -77,6 +85,14 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
         job.check_frame(frame)
         if job.state is JobState.done:
             queue.editor.prepare(job, frame)
+
+    @router.get("/meanings", responses=describe_errors({409: "the job is not done"}))
+    async def meanings(
+        job_id: str, frame: int = 0, x: Coordinate = 0.5, y: Coordinate = 0.5, remove: bool = False
+    ) -> Meanings:
+        """Get the outlines of what a point to add, or to remove, may mean. Nothing changes."""
+        find_finished_job(queue, job_id).check_frame(frame)
+        return Meanings(meanings=await queue.editor.outline_meanings(await find(job_id), frame, (x, y), remove))
 
     @router.get("/progress")
     async def spread(job_id: str) -> CorrectionProgress:

@@ -65,6 +65,8 @@ class CorrectionRequest(BaseModel):
     number: Annotated[int, Field(ge=1, le=255)] | None = Field(
         None, description="ID of the object (default: the nearest)"
     )
+    select: bool = Field(False, description="give the thing at the one point to add an ID of its own")
+    meaning: int = Field(0, ge=0, le=255, description="which of the `meanings` of the point, counted round")
     redraw: bool = Field(False, description="track the object through its shot again; needs no points")
     detail: bool = Field(True, description="let the detail network refine what SAM 2 redraws")
     holds: bool = Field(True, description="change the whole shot, not only the nearest frames")
@@ -76,6 +78,9 @@ class CorrectionRequest(BaseModel):
             raise PydanticCustomError("empty", "empty; give points to add or to remove, or a box")
         if self.brush and (self.add or self.remove or self.box or self.mask):
             raise PydanticCustomError("brush", "a brush comes alone; send the rest as another correction")
+        others = self.model_dump(exclude_defaults=True).keys() - {"frame", "add", "select", "meaning"}
+        if self.select and (len(self.add) != 1 or others):
+            raise PydanticCustomError("select", "select takes one point to add; send the rest as another correction")
         if self.box is not None:
             x, y, width, height = self.box
             if not (width > 0 and height > 0 and x + width <= 1 and y + height <= 1):

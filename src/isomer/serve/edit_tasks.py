@@ -7,11 +7,16 @@ lost with the process, and then takes one short step, so that the next click nev
 from __future__ import annotations
 
 import time
+import warnings
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
+import cv2
+import numpy as np
+
+from isomer.masks import Mask
 from isomer.media import Frame
 from isomer.media.frame import read_frames
 from isomer.objects.corrections import Correction
@@ -24,6 +29,7 @@ from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, preview_size, render_preview
 from isomer.serve.source import open_upload, shorten_paths
 from isomer.serve.worker_process import Report
+from isomer.tracking.prompt import Point
 from isomer.tracking.session import Session
 
 _T = TypeVar("_T")
@@ -31,7 +37,10 @@ _T = TypeVar("_T")
 MAX_SESSIONS = 4
 """Maximum number of open sessions, which limits memory and temporary files."""
 _STEP_SECONDS = 0.05  # after which a step ends with its next frame
+_TOLERANCE = 0.7  # distance by which an outline may differ from its mask, in pixels of the mask
 
+Outline = list[list[Point]]
+"""Closed polygons around the regions of a mask and around their holes."""
 OpenSession = Callable[[Any, Results, VideoOptions], Session]
 """Function that opens a session on frames and their results."""
 
@@ -56,10 +65,10 @@ class _Editing:
         self.tracking: Iterator[int] | None = None
         self.preparing: tuple[int, Iterator[None]] | None = None
 
-    def follow(self, corrections: Sequence[Correction]) -> None:
+    def follow(self, corrections: Sequence[dict[str, Any]]) -> None:
         """Undo, redo and add corrections until the session has these."""
         session, results = self.session, self.session.results
-        requested = [correction.to_dict() for correction in corrections]
+        requested = [Correction.from_dict(correction).to_dict() for correction in corrections]
         while (present := [correction.to_dict() for correction in results.corrections]) != requested:
             self.tracking = self.preparing = None
             undone = results.undone[0].correction if results.undone else None
@@ -68,8 +77,9 @@ class _Editing:
             elif undone and undone.to_dict() == requested[len(present)]:
                 session.redo()
             else:
-                session.add(corrections[len(present)])
-                assert results.corrections[len(present) :] == [corrections[len(present)]], "or this would not end"
+                _add(session, corrections[len(present)])
+                added = [correction.to_dict() for correction in results.corrections[len(present) :]]
+                assert added == [requested[len(present)]], "or this would not end"
 
 
 _editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that was used last is the last
@@ -107,6 +117,12 @@ def prepare(job: EditedJob, position: int, report: Report) -> bool:
     return _run(job, step)
 
 
+def outline_meanings(job: EditedJob, position: int, point: Point, remove: bool, report: Report) -> list[Outline]:
+    """Return the outlines of the things that a click may mean, the likeliest first."""
+    masks = _run(job, lambda editing: editing.session.list_meanings(position, *point, remove=remove))
+    return [_trace(mask) for mask in masks]
+
+
 def paint(job: EditedJob, correction: dict[str, Any], report: Report) -> dict[str, Any]:
     """Return a correction with a stroke of the brush as one with the whole mask of the painted object."""
     size = preview_size(open_upload(job.folder, job.limits))
@@ -133,17 +149,33 @@ def close(folder: Path, report: Report | None = None) -> None:
 
 def _run(job: EditedJob, step: Callable[[_Editing], _T]) -> _T:
     """Take a step in the session of a job; after an error the next one begins with what is on disk."""
-    with shorten_paths(job.folder):
+    with shorten_paths(job.folder), warnings.catch_warnings():
+        warnings.simplefilter("ignore", UserWarning)  # not for the log: clients find empty frames in the timeline
         editing = _editings.pop(job.folder) if job.folder in _editings else _Editing(job)
         _editings[job.folder] = editing  # last, as the one used most recently
         if len(_editings) > MAX_SESSIONS:
             close(next(iter(_editings)))
         try:
-            editing.follow([Correction.from_dict(correction) for correction in job.corrections])
+            editing.follow(job.corrections)
             return step(editing)
         except BaseException:
             close(job.folder)
             raise
+
+
+def _add(session: Session, content: dict[str, Any]) -> None:
+    """Apply a correction of a job's record."""
+    correction = Correction.from_dict(content)
+    if content.get("select"):
+        session.select(correction.frame, *correction.add[0], correction.meaning)
+    else:
+        session.add(correction)
+
+
+def _trace(mask: Mask) -> Outline:
+    contours = cv2.findContours(mask.astype(np.uint8), cv2.RETR_LIST, cv2.CHAIN_APPROX_SIMPLE)[0]
+    polygons = (cv2.approxPolyDP(contour, _TOLERANCE, closed=True)[:, 0] for contour in contours)
+    return [np.round((polygon + 0.5) / mask.shape[::-1], 4).tolist() for polygon in polygons if len(polygon) > 2]
 
 
 def _correct_alone(job: EditedJob, position: int) -> tuple[Frame, Results]:
@@ -156,5 +188,5 @@ def _correct_alone(job: EditedJob, position: int) -> tuple[Frame, Results]:
         with job.open_session([frame], results, job.options) as session:
             for correction in job.corrections:
                 if correction["frame"] == position:
-                    session.add(Correction.from_dict(correction))
+                    _add(session, correction)
         return frame, results

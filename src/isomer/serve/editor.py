@@ -17,6 +17,7 @@ from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import CORRECTIONS, Job, JobState
 from isomer.serve.log import log_event
 from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.tracking.prompt import Point
 
 _POLL_SECONDS = 0.02
 
@@ -78,6 +79,11 @@ class Editor:
         self._preparing = job, frame
         if self._preparation is None or self._preparation.done():
             self._preparation = asyncio.create_task(self._prepare())
+
+    async def outline_meanings(self, job: Job, frame: int, point: Point, remove: bool) -> list[edit_tasks.Outline]:
+        """Return the outlines of the things that a click on a finished job may mean, the likeliest first."""
+        async with self._turn:
+            return list(await self._run(job, edit_tasks.outline_meanings, frame, point, remove))
 
     async def render_provisionally(self, job: Job, frame: int) -> bytes:
         """Return the picture of a corrected frame of a running job, JPEG."""

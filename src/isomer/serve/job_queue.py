@@ -20,7 +20,7 @@ from isomer.serve import edit_tasks, tasks
 from isomer.serve.editor import Editor
 from isomer.serve.errors import INTERNAL_ERROR, QueueFullError, StorageFullError, report_full_disk
 from isomer.serve.job_store import JobStore
-from isomer.serve.jobs import BACKGROUNDS, Job, JobState
+from isomer.serve.jobs import BACKGROUNDS, PROJECT_FILES, Job, JobState
 from isomer.serve.log import log_event
 from isomer.serve.options import Limits
 from isomer.serve.outputs import OutputCache
@@ -74,6 +74,8 @@ class JobQueue:
                 await asyncio.to_thread(self._tidy, job)
                 continue
             self.store.clean(job)
+            if self.options.commercial and not (self.store.path(job) / PROJECT_FILES).exists():
+                job.commercial = True  # it has no masks yet
             if job.state is JobState.running and job.attempts >= _ATTEMPTS:
                 self.store.finish(
                     job, JobState.lost, "the server stopped twice while it was segmented; submit it again"
@@ -129,9 +131,10 @@ class JobQueue:
             try:
                 folder.mkdir()
                 yield job, folder
-                vars(job).update(await self._check(job, tasks.check, folder) or {})
-                if self.options.commercial and not job.commercial:
-                    raise InputError("project: not for commercial use, as this server demands; submit only the video")
+                stated = await self._check(job, tasks.check, folder) or {}
+                if job.commercial and not stated.get("commercial", True):
+                    raise InputError("project: not for commercial use; submit only the video")
+                vars(job).update(stated)
                 await asyncio.to_thread(self.store.measure, job)
                 job.created = time.time()
                 self._put(job)

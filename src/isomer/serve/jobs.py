@@ -138,9 +138,13 @@ class Job:
 
     def complete(self, options: VideoOptions) -> VideoOptions:
         """Return the options of the server with the quality of this job, and with its terms."""
-        if self.commercial:
-            return replace(options.for_commercial_use(), quality=self.quality)
-        return replace(options, quality=self.quality, commercial=False)
+        self.check_terms(options)
+        return replace(options.for_commercial_use() if self.commercial else options, quality=self.quality)
+
+    def check_terms(self, options: VideoOptions) -> None:
+        """Raise an error if the options of the server rule out the weights of this job."""
+        if options.commercial and not self.commercial:
+            raise InputError("job: not for commercial use (--commercial of the server); submit the video again")
 
     def check_frame(self, index: int) -> None:
         """Raise an error if the video has no frame of this index, or if it is not segmented yet."""

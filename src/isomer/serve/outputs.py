@@ -128,6 +128,7 @@ class OutputCache:
 
     async def find_folder(self, job: Job) -> Path:
         """Return the folder of a job; a finished one of format 1 is converted first."""
+        job.check_terms(self.options)  # all work on a finished job begins here, and converting loads weights too
         folder = self.store.path(job)
         if job.state is JobState.done and not (folder / TIMES).exists():
             await self.write_once(folder / "job", lambda: self._upgrade(job))

@@ -63,11 +63,12 @@ class ObjectAtPoint(BaseModel):
 
 
 class Timeline(BaseModel):
-    """The frames that begin a shot, a score from 0 to 1 for each frame, and the frames to check, the worst first."""
+    """The frames that begin a shot, a score from 0 to 1 for each, those to check, the worst first, and empty ones."""
 
     cuts: list[int]
     doubt: list[float]
     doubtful: list[int]
+    empty: list[int]
 
 
 class Thumbnail(BaseModel):
@@ -128,7 +129,7 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         await queue.results.find_folder(job)
         if wait:
             await queue.editor.wait(job, frame)
-        return await queue.render(job, task, frame, replace(queue.options, objects=False, **values))
+        return await queue.render(job, task, frame, replace(job.complete(queue.options), objects=False, **values))
 
     @router.get("/preview/{frame}", response_class=Response, responses={200: {"content": {"image/jpeg": {}}}})
     async def preview_frame(
@@ -160,7 +161,7 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
     @router.get("/timeline", response_model=Timeline)
     async def timeline(job_id: str, values: dict[str, Any] = timeline_options) -> Any:
-        """Get the cuts of the video, and the frames to check first."""
+        """Get the cuts of the video, the frames to check first, and those that show no object."""
         return FileResponse(await queue.results.get(find(job_id), TIMELINE, values), media_type="application/json")
 
     @router.get("/times", response_model=FrameTimes)

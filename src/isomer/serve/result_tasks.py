@@ -142,11 +142,17 @@ class _ResultWriter:
         return bool(2 * (inside >= 255 * self.results.threshold).sum() > inside.size)
 
     def write_timeline(self) -> None:
-        """Write cuts and doubtful frames as JSON."""
-        results = self.results
-        doubt = estimate_doubt(select_maps(results, self.request.options), results.shots)
+        """Write cuts, doubtful frames and empty ones as JSON."""
+        results, maps = self.results, select_maps(self.results, self.request.options)
+        doubt = estimate_doubt(maps, results.shots)
         marks = choose_marks(doubt, {correction.frame for correction in results.corrections})
-        self.path.write_text(json.dumps({"cuts": results.cuts, "doubt": doubt, "doubtful": marks}), encoding="utf-8")
+        empty = [
+            position
+            for position, values in enumerate(maps)  # specks have no ID, and do not count
+            if not resize_labels(results.labels[position], values.shape)[values >= 255 * results.threshold].any()
+        ]
+        timeline = {"cuts": results.cuts, "doubt": doubt, "doubtful": marks, "empty": empty}
+        self.path.write_text(json.dumps(timeline), encoding="utf-8")
 
     def write_project(self, limits: Limits) -> None:
         """Write a zip with the two files of a project."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -77,8 +77,7 @@ def check_video(path: Path, limits: Limits) -> None:
 class LimitedFrames:
     """Frames of a source that end with an error after the maximum number, because headers can state a wrong one."""
 
-    def __init__(self, source: FrameSource, limits: Limits, on_read: Callable[[], object]) -> None:
-        self._on_read = on_read
+    def __init__(self, source: FrameSource, limits: Limits) -> None:
         self._frames = SampledFrames(source)
         self._path = source.path
         self._limits = limits
@@ -87,8 +86,11 @@ class LimitedFrames:
         for frame in self._frames:
             if frame.index >= self._limits.frames:
                 raise _too_many_frames(f"{self._path}: more than {self._limits.frames}", self._limits)
-            self._on_read()
             yield frame
+
+    def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
+        """See `seek_frames`; all frames have been read before."""
+        return seek_frames(self._frames, index, time)
 
 
 def _too_many_frames(subject: str, limits: Limits) -> InputError:

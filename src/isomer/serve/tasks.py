@@ -27,11 +27,11 @@ from isomer.errors import InputError
 from isomer.media import Frame, FrameSource
 from isomer.media.images.files import is_still_image
 from isomer.media.writing.background import open_background
-from isomer.options import SegmenterOptions, VideoOptions
-from isomer.pipeline import detect_to_results, segment_to_results
+from isomer.options import VideoOptions
+from isomer.pipeline.store import fill_results, load_stream
 from isomer.results import Results
 from isomer.results.job import job_results
-from isomer.segment import Segmenter
+from isomer.segment.stream import Stream
 from isomer.serve.jobs import PROJECT_FILES
 from isomer.serve.old_jobs import migrate_results
 from isomer.serve.options import Limits
@@ -58,7 +58,7 @@ class JobSummary:
 def load(options: VideoOptions, report: Report) -> None:
     """Load the model, so that the first job does not wait for it."""
     if not options.uses_detector:
-        _load_segmenter(options)
+        _load_stream(options)
 
 
 def check(folder: Path, limits: Limits, report: Report) -> dict[str, Any]:
@@ -84,7 +84,7 @@ def check_background(path: Path, limits: Limits, report: Report) -> None:
 
 
 def segment(
-    folder: Path, options: VideoOptions, limits: Limits, report: Report, segmenter: Segmenter | None = None
+    folder: Path, options: VideoOptions, limits: Limits, report: Report, stream: Stream | None = None
 ) -> JobSummary:
     """Segment the upload of a job, and write its results and its preview."""
     if (folder / PROJECT_FILES).exists():
@@ -93,49 +93,23 @@ def segment(
         warnings.simplefilter("always")
         source = open_upload(folder, limits, audio=options.audio)
         options = replace(options, crop=read_crop(folder))
-        results, progress = Results(job_results(folder), options.threshold), _Progress(source, options, report)
+        results, total = Results(job_results(folder), options.threshold), source.count
+        report(0, total)
 
-        def show(frame: Frame) -> None:
-            add_to_preview(frame, results.main_maps[len(results) - 1])
-            progress.count_segmented()
+        def advance(done: float) -> None:
+            report(len(results), total, min(_MAX_PROGRESS, done / total) if total else 0.0)
 
         with create_preview(folder, source) as add_to_preview:
-            if options.uses_detector:
-                for _ in LimitedFrames(source, limits, lambda: None):  # the detector reads the source itself
-                    pass
-                detect_to_results(source, results, options, show, progress.advance)
-            else:
-                frames = LimitedFrames(source, limits, progress.count_read)
-                segment_to_results(segmenter or _load_segmenter(options), frames, results, show)
+
+            def show(frame: Frame) -> None:
+                add_to_preview(frame, results.main_maps[len(results) - 1])
+
+            fill_results(
+                LimitedFrames(source, limits), results, options, stream or _load_stream(options), show, advance
+            )
         update_preview(folder, source, results.main_maps)
     warning = next((str(item.message) for item in caught if issubclass(item.category, UserWarning)), None)
     return JobSummary(len(results), *source.size, float(source.fps), warning)
-
-
-class _Progress:
-    """Reports the segmented frames. Passes before the last one yield none, so the frames that they read count too."""
-
-    def __init__(self, source: FrameSource, options: VideoOptions, report: Report) -> None:
-        self._total, self._passes, self._report = source.count, options.preset_values.passes, report
-        self._read = self._segmented = 0
-        report(0, source.count)
-
-    def advance(self, fraction: float) -> None:
-        self._report(self._segmented, self._total, _MAX_PROGRESS * fraction)
-
-    def count_read(self) -> None:
-        self._read += 1
-        if not self._segmented:
-            self._send()
-
-    def count_segmented(self) -> None:
-        self._segmented += 1
-        self._send()
-
-    def _send(self) -> None:
-        total = self._total or 0
-        done = min(self._read, (self._passes - 1) * total) + self._segmented
-        self._report(self._segmented, self._total, min(_MAX_PROGRESS, done / (self._passes * total)) if total else 0.0)
 
 
 def _restore(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
@@ -168,6 +142,4 @@ def _write_preview(folder: Path, source: FrameSource, report: Report) -> int:
     return count
 
 
-@lru_cache(maxsize=1)
-def _load_segmenter(options: VideoOptions) -> Segmenter:
-    return Segmenter(**options.as_dict(SegmenterOptions))
+_load_stream = lru_cache(maxsize=1)(load_stream)

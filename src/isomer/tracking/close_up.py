@@ -39,6 +39,11 @@ class Candidate(NamedTuple):
         """Pixels of the object."""
         return self.logits > 0
 
+    @property
+    def stability(self) -> float:
+        """IoU of the masks at the logits 1 and -1, which is low for a pattern of undecided pixels."""
+        return iou(self.logits > 1, self.logits > -1)
+
 
 def prefer_large(candidates: Sequence[Candidate]) -> Candidate:
     """Return the largest of the candidates that are nearly the best: rather a whole person than a shirt."""

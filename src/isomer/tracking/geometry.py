@@ -42,6 +42,12 @@ def box_around(mask: Mask) -> Box:
     return x / mask.shape[1], y / mask.shape[0], width / mask.shape[1], height / mask.shape[0]
 
 
+def overlap(box: Box, other: Box) -> float:
+    """Return the fraction of a box that is inside another."""
+    sides = (min(box[n] + box[n + 2], other[n] + other[n + 2]) - max(box[n], other[n]) for n in (0, 1))
+    return float(np.prod([max(side, 0) for side in sides])) / max(box[2] * box[3], 1e-9)
+
+
 def distance_to(mask: Mask) -> NDArray[np.float32]:
     """Return the distance of each pixel to a mask, in pixels."""
     return np.asarray(cv2.distanceTransform((~mask).view(np.uint8), cv2.DIST_L2, 3), np.float32)

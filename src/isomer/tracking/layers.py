@@ -14,8 +14,8 @@ from isomer.media.labels import extend_labels, resize_labels
 from isomer.results import Results
 from isomer.tracking.geometry import subtract
 from isomer.tracking.prompt import Effect, Prompt
+from isomer.tracking.rules import RULES
 
-_SURE = 0.9  # mean probability from which on a region stays that the tracker does not confirm
 _SUPPORT = np.float32(0.9)  # weight of the logits that the object had, beside those of the tracker
 _UNSURE = 0.02  # probability of the tracker above which they count
 _SCRAP = 0.05  # fraction of an object's area below which a region beside it is no object of its own
@@ -49,23 +49,26 @@ class Layers:
 
     def draw(self, prompt: Prompt, probability: Probability) -> None:
         """Store the frame with a new map of a prompt's object, of this shape, in front of the other objects."""
-        own = self.mask_of(prompt.object_id)
+        if prompt.effect is Effect.ERASE:
+            self._erase(probability >= 0.5)
+            return
+        own, owners = self.mask_of(prompt.object_id), self.owners
+        if prompt.rest_id and (probability >= 0.5).any():
+            rest = select_large(subtract(own, probability >= 0.5), own, RULES.min_share / 2)
+            own, owners = own & ~rest, np.where(rest, prompt.rest_id, owners).astype(np.uint8)
         # Where the tracker is unsure, the object stays as it was, unless the user has found too much in it.
         if prompt.effect in (Effect.EXTEND, Effect.TRIM) and (prompt.add or not prompt.remove):
             supported = to_probability(to_logits(probability) + _SUPPORT * to_logits(self.probability))
             probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
         mask = probability >= self._results.threshold
-        if prompt.source_id:  # toes and the like, which the tracker has missed, would float beside the other object
-            scraps = _find_scraps(subtract(self.mask_of(prompt.source_id), mask), mask)
+        if prompt.source_id or prompt.rest_id:  # toes that the tracker has missed would float beside another object
+            scraps = _find_scraps(subtract(self.mask & ~own, mask), mask)
             probability, mask = np.where(scraps, self.probability, probability), mask | scraps
         others = self.mask & ~own
         touched = touched_regions(others, mask)
         stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
-        goes = self.mask & ~stays
-        has_border = cv2.dilate(stays.view(np.uint8), _BORDER) > 0
-        rest = self.probability * (stays | (has_border & ~goes))
-        ids = np.where(mask, prompt.object_id, self.owners * stays).astype(np.uint8)
-        total = np.maximum(probability, rest)
+        ids = np.where(mask, prompt.object_id, owners * stays).astype(np.uint8)
+        total = np.maximum(probability, keep_part(self.probability, self.mask, stays))
         if prompt.effect is Effect.EXTEND and prompt.add and not prompt.remove:  # adding makes no holes or cracks
             is_inside = self.mask & _enclose(ids > 0)
             total = np.where(is_inside, np.maximum(total, self.probability), total)
@@ -76,31 +79,52 @@ class Layers:
         labels = np.where(is_named | (labels == prompt.object_id), labels, 0).astype(np.uint8)
         self._results.write(self._position, np.rint(255 * total).astype(np.uint8), labels, drawn=[prompt.object_id])
 
+    def _erase(self, thing: Mask) -> None:
+        """Store the frame without a thing, and without the scraps that would float where it was."""
+        touched = touched_regions(self.mask, thing)
+        if not touched.any():
+            return
+        rest = subtract(touched, thing)
+        stays = (self.mask & ~touched) | (rest & ~_find_scraps(rest, thing & touched))
+        labels = self._labels * resize_labels(stays.view(np.uint8), self._labels.shape)
+        self._results.write(
+            self._position,
+            np.rint(255 * keep_part(self.probability, self.mask, stays)).astype(np.uint8),
+            labels,
+            drawn=[],
+        )
+
     def _select_own(self, effect: Effect, own: Mask, mask: Mask) -> Mask:
         """Return the object's pixels that stay beside its tracked mask."""
         if not mask.any():
             if effect is Effect.REDRAW:
-                return self._select_sure(own)
+                return select_certain(own, self.probability)
             return mask if effect is Effect.REPLACE else own
         if effect in (Effect.TRIM, Effect.REPLACE):
             return np.zeros_like(own)
         apart = own & ~touched_regions(own, mask)
         if effect is Effect.REDRAW:
-            return self._select_sure(apart)
-        return apart | self._select_sure(subtract(own & ~apart, mask))
-
-    def _select_sure(self, mask: Mask) -> Mask:
-        count, regions = cv2.connectedComponents(mask.view(np.uint8))
-        areas, sums = (np.bincount(regions.ravel(), weights, count) for weights in (None, self.probability.ravel()))
-        is_sure = sums >= _SURE * areas
-        is_sure[0] = False
-        return np.asarray(is_sure[regions], bool)
+            return select_certain(apart, self.probability)
+        return apart | select_certain(subtract(own & ~apart, mask), self.probability)
 
     def _owned_by(self, ids: Collection[int]) -> Mask:
         is_owned = np.zeros(256, bool)
         is_owned[list(ids)] = True
         is_owned[0] = False
         return is_owned[self.owners]
+
+
+def keep_part(probability: Probability, mask: Mask, part: Mask) -> Probability:
+    """Return the map of a part of its mask, with the soft border."""
+    has_border = cv2.dilate(part.view(np.uint8), _BORDER) > 0
+    return np.asarray(probability * (part | (has_border & ~mask)), np.float32)
+
+
+def select_certain(mask: Mask, probability: Probability) -> Mask:
+    """Return the regions of a mask that have a high mean probability."""
+    count, regions = cv2.connectedComponents(mask.view(np.uint8))
+    areas, sums = (np.bincount(regions.ravel(), weights, count) for weights in (None, probability.ravel()))
+    return np.asarray(mask & (sums >= RULES.certainty * areas)[regions], bool)
 
 
 def _enclose(mask: Mask) -> Mask:
@@ -110,9 +134,13 @@ def _enclose(mask: Mask) -> Mask:
     return np.asarray(cv2.drawContours(closed, outlines, -1, 1, cv2.FILLED) > 0)
 
 
+def select_large(rest: Mask, whole: Mask, fraction: float) -> Mask:
+    """Return the regions of `rest` that have this fraction of a whole's area."""
+    _, regions = cv2.connectedComponents(rest.view(np.uint8))
+    return np.asarray(rest & (np.bincount(regions.ravel()) >= fraction * np.count_nonzero(whole))[regions], bool)
+
+
 def _find_scraps(rest: Mask, mask: Mask) -> Mask:
     """Return the small regions of `rest` that border on a mask."""
     attached = touched_regions(rest, cv2.dilate(mask.view(np.uint8), _BORDER) > 0)
-    _, regions = cv2.connectedComponents(attached.view(np.uint8))
-    is_small = np.bincount(regions.ravel()) < _SCRAP * np.count_nonzero(mask)
-    return np.asarray(attached & is_small[regions], bool)
+    return attached & ~select_large(attached, mask, _SCRAP)

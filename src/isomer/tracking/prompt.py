@@ -27,6 +27,7 @@ class Effect(str, Enum):
     REDRAW = "redraw"  # the regions that the mask touches go, and uncertain ones
     TRIM = "trim"  # they go, unless the tracker has lost the object
     REPLACE = "replace"  # they go
+    ERASE = "erase"  # the mask is of a thing that goes, whichever objects have it
 
 
 @dataclass(frozen=True, eq=False)
@@ -43,6 +44,7 @@ class Prompt:
         rough: Probability map that shows the object roughly, of any size. It counts only if other frames confirm it.
         effect: What happens to the pixels that the object had.
         source_id: ID of the object from which this one is split, or 0.
+        rest_id: ID for other things that have the ID of this one in some frames, or 0 if they keep it.
     """
 
     position: int
@@ -54,6 +56,13 @@ class Prompt:
     rough: Probability | None = None
     effect: Effect = Effect.REPLACE
     source_id: int = 0
+    rest_id: int = 0
+
+    def list_points(self, is_shown: bool) -> tuple[Point, ...]:
+        """Return the points that the user wants in the result, or those not."""
+        if self.effect is Effect.ERASE:
+            return () if is_shown else self.add
+        return self.add if is_shown else self.remove
 
     def to_dict(self) -> dict[str, Any]:
         """Return the prompt as JSON: the mask as run lengths, the rough map as a PNG file in Base64."""
@@ -75,4 +84,5 @@ class Prompt:
             rough=rough and probability_from_uint8(decode_gray(b64decode(rough), "prompt")),
             effect=Effect(content["effect"]),
             source_id=int(content["source_id"]),
+            rest_id=int(content.get("rest_id", 0)),
         )

@@ -7,31 +7,32 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 import numpy as np
 
 from isomer.flow.shot import Shot
-from isomer.masks import iou
+from isomer.masks import iou, to_probability
 from isomer.results import Results
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
+from isomer.tracking.things import Thing
+from isomer.tracking.tracker import Tracker
 
 Proposer = Callable[[Shot, Results], Iterable[Prompt]]
 """Function from a shot and the results of its video to prompts, for any objects and frames of the shot."""
 
-_LONG = 200  # frames from which on a shot gets more prompts
+_PROMPTS, _MAX_PROMPTS = 4, 6  # of an object in a shot, and in a long one; the tracker's time grows with their square
+_LONG = 200  # frames
 _SAMPLES = 12  # frames of each part of a shot that are compared
 
 
-def propose_from_maps(
-    shot: Shot, results: Results, ids: Collection[int] | None = None, count: int | None = None
-) -> Iterator[Prompt]:
+def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None = None) -> Iterator[Prompt]:
     """Yield rough prompts that redraw objects: the most certain map of each in equal parts of the shot.
 
     Args:
         shot: The shot.
         results: Results of its video.
         ids: IDs of the objects; None for all.
-        count: Number of parts; by default 4, or 6 in a long shot. The tracker's time grows with its square.
     """
-    count = min(count or (4 if len(shot.positions) < _LONG else 6), len(shot.positions))
-    for part in np.array_split(shot.positions, count):
+    keys = shot.key_positions  # the tracker needs their features in any case
+    count = min(_PROMPTS if len(shot.positions) < _LONG else _MAX_PROMPTS, len(keys))
+    for part in np.array_split(keys, count):
         samples = part[:: -(-len(part) // _SAMPLES)].tolist()
         frames = {n: Layers(results, n, results.labels[n].shape) for n in samples}
         for object_id in [obj.id for obj in results.objects.objects] if ids is None else ids:
@@ -39,3 +40,18 @@ def propose_from_maps(
             position, rough = max(maps.items(), key=lambda item: iou(item[1] > 0.8, item[1] > 0.2))
             if (rough > 0.5).any():
                 yield Prompt(position, object_id, rough=rough, effect=Effect.REDRAW)
+
+
+def propose_thing(tracker: Tracker, thing: Thing, object_id: int, streamed: Results) -> Iterator[list[Prompt]]:
+    """Yield prompts for a thing until some work: rough ones that must confirm each other, then its best box."""
+    if thing.object_id:
+        prompts = propose_from_maps(tracker.shot, streamed, [thing.object_id])
+        yield [Prompt(prompt.position, object_id, rough=prompt.rough) for prompt in prompts]
+        return
+    count = min(len(thing.sightings), _MAX_PROMPTS)
+    sightings = [thing.sightings[n] for n in np.linspace(0, len(thing.sightings) - 1, count).round().astype(int)]
+    sightings.sort(key=lambda sighting: -sighting.weight)
+    boxes = [Prompt(sighting.position, object_id, box=sighting.detection.box) for sighting in sightings]
+    if len(boxes) > 1:
+        yield [Prompt(box.position, object_id, rough=to_probability(tracker.segment(box))) for box in boxes]
+    yield boxes[:1]

@@ -5,40 +5,34 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
-from itertools import starmap
+from functools import cached_property, partial
 from numbers import Integral
-from typing import cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
-from isomer.flow.cuts import is_repeated, split_into_shots
 from isomer.flow.shot import KEY_INTERVAL, Shot
-from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, to_probability
+from isomer.masks import Mask, to_probability
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
-from isomer.media.frame import read_frames
 from isomer.media.labels import object_ids
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.objects.detail import DetailRefiner
-from isomer.objects.tracked_object import FrameTime, LazyMaps
-from isomer.objects.video_objects import VideoObjects, tracking_size
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
-from isomer.tracking.geometry import cell_at, depth_in, distance_to
+from isomer.tracking.drawing import draw_tracked
+from isomer.tracking.geometry import cell_at
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.proposers import Proposer, propose_from_maps
+from isomer.tracking.rules import RULES
+from isomer.tracking.shots import read_images, store_empty_frames
 from isomer.tracking.tracker import TrackedFrame, Tracker
 
 _MAX_ID = 255
-_DETAIL_REACH = 0.012  # distance by which detail may move the outline in a key frame, as a fraction of the longer side
-_MINOR = 0.1  # fraction of the largest object's pixels below which redrawing all objects leaves one as it is
 
 
 class Session:
@@ -46,11 +40,12 @@ class Session:
 
     Args:
         frames: RGB images, uint8 [H, W, 3], in a list or an array; or `Frame`s that can be read again, such as
-            `isomer.media.open_frames(path)`.
+            `isomer.open_frames(path)`.
         results: Results of these frames, which the session changes; None to begin without objects.
         detail: Side in pixels of the close-ups in which outlines are refined; 0 for none.
         key_interval: SAM 2 runs on at least every N-th frame; optical flow fills in the rest.
         runtime: Backend, device and precision of the networks.
+        commercial: Whether to use only weights that allow paid work; those for `detail` do not.
 
     Raises:
         InputError: The frames are invalid.
@@ -64,15 +59,18 @@ class Session:
         detail: int = 256,
         key_interval: int = KEY_INTERVAL,
         runtime: Runtime = Runtime(),
+        commercial: bool = False,
     ) -> None:
         if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
             raise ArgumentError(
-                "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.media.open_frames(path)"
+                "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.open_frames(path)"
             )
-        self._frames, self._detail, self._key_interval = frames, detail, key_interval
-        self._runtime = runtime
+        self._runtime = replace(runtime, commercial=commercial or runtime.commercial)
+        self._frames, self._detail, self._key_interval = frames, 0 if self._runtime.commercial else detail, key_interval
         self._owns_results = results is None
-        self.results = _create_results(frames) if results is None else results
+        self.results = Results() if results is None else results
+        if results is None:
+            store_empty_frames(frames, self.results)
         self._positions = {frame.index: position for position, frame in enumerate(self.results.frame_times)}
         self._tracker: Tracker | None = None  # of the last shot, with its features
         self._work: Iterator[int] | None = None  # of `track`, which goes on where it was interrupted
@@ -121,9 +119,18 @@ class Session:
         """
         return self._add(correction, Effect.EXTEND)
 
-    def select(self, frame: int, x: float, y: float) -> int:
+    def select(self, frame: int, x: float, y: float, meaning: int = 0) -> int:
         """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
-        return self._add(Correction(frame, add=((x, y),)), Effect.TRIM)
+        return self._add(Correction(frame, add=((x, y),), meaning=meaning), Effect.TRIM)
+
+    def list_meanings(self, frame: int, x: float, y: float, *, remove: bool = False) -> list[Mask]:
+        """Return the things that a click may mean, bool [h, w] each, in the order of `Correction.meaning`.
+
+        The point is given as fractions. Nothing changes.
+        """
+        position, points = self._position_of(frame), ((x, y),)
+        prompt = Prompt(position, 0, remove=points) if remove else Prompt(position, 0, add=points)
+        return [candidate.mask for candidate in self._open_reader(position, 0).list_meanings(prompt)]
 
     def propose(self, proposer: Proposer) -> None:
         """Add the prompts that a proposer makes for each shot to the last step; `track` applies them."""
@@ -132,14 +139,6 @@ class Session:
             self.results.steps[-1].prompts += [prompt.to_dict() for prompt in prompts]
         self.results.commit(is_complete=False)
         self._restart()
-
-    def tracker_at(self, position: int) -> Tracker:
-        """Return the tracker of a frame's shot, for a proposer that needs its frames or features."""
-        return self._open_tracker(position)
-
-    def track_proposal(self, prompts: Sequence[Prompt]) -> Iterator[int]:
-        """Carry one object's prompts through their shot at once, so that the next proposal can depend on its masks."""
-        return self._run_task(prompts, set(), set())
 
     def track(self) -> Iterator[int]:
         """Carry all new prompts through their shots, outward; yield the position of each frame once it is stored.
@@ -205,7 +204,7 @@ class Session:
         position = self._position_of(correction.frame)
         step = self.results.begin(correction)
         self._restart()
-        used_ids = [*(obj.id for obj in step.objects), *(prompt.object_id for prompt in self._list_prompts())]
+        used_ids = [*(obj.id for obj in step.objects), *(max(p.object_id, p.rest_id) for p in self._list_prompts())]
         free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
         try:
             for prompt in _split(correction, position):
@@ -213,7 +212,7 @@ class Session:
                     continue
                 hides_all = not prompt.object_id and prompt.mask is not None and not prompt.mask.any()
                 for object_id in object_ids(self.results.labels[position]) if hides_all else [prompt.object_id]:
-                    self._apply(replace(prompt, object_id=object_id, effect=effect), free_id)
+                    self._apply(replace(prompt, object_id=object_id, effect=effect), free_id, correction.meaning)
             if correction.redraw and not correction.changes_frame:
                 self._propose_redrawing(position, correction.object_id)
         except BaseException:
@@ -223,14 +222,12 @@ class Session:
         self.results.commit(is_complete=False)
         return int(step.prompts[0]["object_id"]) if step.prompts else 0
 
-    def _apply(self, prompt: Prompt, free_id: int) -> None:
+    def _apply(self, prompt: Prompt, free_id: int, meaning: int) -> None:
         """Complete a user's prompt, store it in the last step, and change its frame."""
-        tracker = self._open_tracker(prompt.position)
-        layers = self._read_layers(tracker, prompt.position)
-        earlier = [other for other in self._list_prompts() if other.position == prompt.position]
-        if not (answer := ClickReader(tracker, layers, free_id, earlier).read(prompt)):
+        reader = self._open_reader(prompt.position, free_id)
+        if not (answer := reader.read(prompt, meaning)):
             return
-        complete, logits = answer
+        layers, (complete, logits) = reader.layers, answer
         if complete.object_id > _MAX_ID:
             raise InputError(f"no free object ID; correct one of the {_MAX_ID} objects")
         probability = to_probability(2 * logits)
@@ -242,10 +239,17 @@ class Session:
             complete = replace(complete, effect=Effect.EXTEND)
         self.results.steps[-1].prompts.append(complete.to_dict())
 
+    def _open_reader(self, position: int, free_id: int) -> ClickReader:
+        tracker = self._open_tracker(position)
+        earlier = [prompt for prompt in self._list_prompts() if prompt.position == position]
+        return ClickReader(tracker, self._read_layers(tracker, position), free_id, earlier)
+
     def _propose_redrawing(self, position: int, object_id: int | None) -> None:
         sizes = {obj.id: obj.area * obj.frames for obj in self.results.objects.objects}
-        ids = [object_id] if object_id else [n for n, size in sizes.items() if size >= _MINOR * max(sizes.values())]
-        prompts = propose_from_maps(self._open_tracker(position).shot, self.results, ids)
+        large = [n for n, size in sizes.items() if size >= RULES.bystander * max(sizes.values())]
+        prompts = propose_from_maps(
+            self._open_tracker(position).shot, self.results, [object_id] if object_id else large
+        )
         self.results.steps[-1].prompts += [prompt.to_dict() for prompt in prompts]
         if not self.results.steps[-1].prompts:
             self._warn_unclear(position)
@@ -275,6 +279,8 @@ class Session:
             task
             for count, (key, task) in enumerate(items, 1)
             if task[0].source_id
+            or task[0].rest_id
+            or task[0].effect is Effect.ERASE
             or not any(other[1:3] == key[1:3] and later[0].effect is Effect.REPLACE for other, later in items[count:])
         ]
 
@@ -285,6 +291,14 @@ class Session:
             yield from self._run_task(task, corrected, {later[0].position for later in tasks[count:]})
         self.results.commit()
         self._restart()
+        self._warn_if_emptied()
+
+    def _warn_if_emptied(self) -> None:
+        """Warn if the last correction has left frames without any object; a mask asks for that itself."""
+        results, correction = self.results, self.results.steps[-1].correction
+        if correction and not correction.mask and (count := results.count_emptied(len(results.steps) - 1)):
+            problem = f"the correction leaves no object in {count} of {len(results)} frames; undo it if that is wrong"
+            warnings.warn(f"frame {correction.frame}: {problem}", stacklevel=2)
 
     def _run_task(self, prompts: Sequence[Prompt], corrected: set[int], waiting: set[int]) -> Iterator[int]:
         """Track one object through its shot; later prompts wait in some frames, and have corrected it in some."""
@@ -295,44 +309,26 @@ class Session:
         earlier = [other for other in known if other.object_id == prompt.object_id and (other.add or other.remove)]
         fixed = corrected | self._find_painted(prompt.object_id) | ({prompt.position} if is_user else set())
 
-        def read_mask(position: int) -> Mask:
-            return self._read_layers(tracker, position).mask_of(prompt.object_id, prompt.source_id)
+        erases = prompt.effect is Effect.ERASE
 
-        frames = tracker.track(prompts, read_mask, earlier)
+        def read_mask(position: int) -> Mask:
+            layers = self._read_layers(tracker, position)
+            return layers.mask if erases else layers.mask_of(prompt.object_id, prompt.source_id)
+
+        frames = tracker.track(prompts, read_mask, () if erases else earlier)
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
             frames = (TrackedFrame(position, np.zeros((1, 1), np.float32), is_key=False) for position in positions)
         painted = {self._positions[correction.frame] for correction in self.results.corrections if correction.mask}
         is_clear = False
-        for position in self._draw(tracker.shot, prompt, frames, fixed, unique=waiting | painted):
+        for position in draw_tracked(
+            tracker.shot, self.results, prompt, frames, self._refiner, fixed, waiting | painted
+        ):
             is_clear = True
             yield position
         if not is_clear and len(self.results.steps) > 1:
             self._warn_unclear(prompt.position)
-
-    def _draw(
-        self, shot: Shot, prompt: Prompt, frames: Iterable[TrackedFrame], fixed: set[int], unique: set[int]
-    ) -> Iterator[int]:
-        """Store tracked frames but for `fixed` ones. A repeated frame gets the same result, unless it is `unique`."""
-        held: dict[bool, tuple[int, NDArray[np.uint8]]] = {}  # the first of the equal frames on each side of the start
-        start = None
-        for frame in frames:
-            position, image, shape = frame.position, shot.image(frame.position), shot.map_shape(frame.position)
-            if start is None:
-                start, held = position, dict.fromkeys((False, True), (position, image))
-            source, source_image = held[position > start]
-            is_same = position != start and is_repeated(source_image, image)
-            if not is_same:
-                held[position > start] = position, image
-            if position in fixed:
-                pass
-            elif is_same and position not in unique:
-                self.results.write(position, self.results.maps[source], self.results.labels[source], [prompt.object_id])
-            else:
-                probability = self._add_detail(shot, frame._replace(probability=resize_map(frame.probability, *shape)))
-                Layers(self.results, position, shape).draw(prompt, probability)
-            yield position
 
     def _find_painted(self, object_id: int) -> set[int]:
         """Return the positions of the frames whose last correction of an object is a mask."""
@@ -343,15 +339,6 @@ class Session:
             if step.correction and prompt["object_id"] == object_id and not prompt["rough"]
         }
         return {position for position, value in is_painted.items() if value}
-
-    def _add_detail(self, shot: Shot, frame: TrackedFrame) -> Probability:
-        """Return a map with a finer outline. What SAM 2 has decided away from the outline stays."""
-        mask = frame.probability >= 0.5
-        if not self._detail or not mask.any():
-            return frame.probability
-        refined = resize_map(self._refiner(shot.image(frame.position), frame.probability), *mask.shape)
-        reach = _DETAIL_REACH * max(mask.shape) * (1 if frame.is_key else 2)
-        return np.where(np.maximum(distance_to(mask), depth_in(mask)) <= reach, refined, frame.probability)
 
     def _restart(self) -> None:
         self._work, self._done = None, 0
@@ -364,7 +351,7 @@ class Session:
 
     @cached_property
     def _frame_shape(self) -> tuple[int, ...]:
-        return next(iter(self._read_images(range(1)))).shape[:2]
+        return next(iter(read_images(self._frames, self.results, range(1)))).shape[:2]
 
     def _position_of(self, index: int) -> int:
         if index not in self._positions:
@@ -374,18 +361,14 @@ class Session:
 
     def _open_tracker(self, position: int) -> Tracker:
         if self._tracker is None or position not in self._tracker.shot.positions:
-            shot = Shot(self._read_images, self.results.shot_at(position), self._key_interval)
+            shot = Shot(
+                partial(read_images, self._frames, self.results), self.results.shot_at(position), self._key_interval
+            )
             self._tracker = Tracker(load_sam2(self._runtime), shot)
         return self._tracker
 
     def _read_layers(self, tracker: Tracker, position: int) -> Layers:
         return Layers(self.results, position, tracker.shot.map_shape(position))
-
-    def _read_images(self, positions: range) -> Iterator[NDArray[np.uint8]]:
-        if hasattr(self._frames, "__getitem__"):
-            return (_to_frame(position, self._frames[position]).image for position in positions)
-        first, last = (self.results.frame_times[positions[end]].index for end in (0, -1))
-        return (frame.image for frame in read_frames(cast("Iterable[Frame]", self._frames), first, last + 1))
 
 
 def _split(correction: Correction, position: int) -> Iterator[Prompt]:
@@ -403,36 +386,9 @@ def _split(correction: Correction, position: int) -> Iterator[Prompt]:
 
 def _selects(earlier: Prompt, prompt: Prompt) -> bool:
     """Whether the mask of an earlier prompt has all points to add, which would only be tracked again."""
-    mask = earlier.mask
+    mask = None if earlier.effect is Effect.ERASE else earlier.mask
     return mask is not None and bool(prompt.add) and all(mask[cell_at(point, mask.shape)] for point in prompt.add)
 
 
 def _is_about(prompt: Prompt, other: Prompt) -> bool:
     return other.object_id in (prompt.object_id, prompt.source_id)
-
-
-def _to_frame(position: int, item: Frame | NDArray[np.uint8]) -> Frame:
-    if isinstance(item, Frame):
-        return item
-    image = np.asarray(item)
-    if image.dtype != np.uint8 or image.shape[2:] != (3,) or not image.size:
-        raise InputError(f"frames[{position}]: {image.dtype} {list(image.shape)}; pass RGB images, uint8 [H, W, 3]")
-    return Frame(position, np.ascontiguousarray(image), float(position), f"{position:05d}")
-
-
-def _create_results(frames: Iterable[Frame] | Iterable[NDArray[np.uint8]]) -> Results:
-    """Return temporary results without objects."""
-    results, shapes = Results(), set()
-    cuts: list[int] = []
-    for shot, position, frame in split_into_shots(starmap(_to_frame, enumerate(frames))):
-        shapes.add(frame.image.shape)
-        if len(shapes) > 1:
-            raise InputError(f"frames[{position}]: of another size than the frames before; pass one size")
-        empty = np.zeros(tracking_size(frame), np.uint8)
-        results.append(FrameTime(frame.index, frame.time), empty)
-        if shot > len(cuts):
-            cuts.append(position)
-    if not shapes:
-        raise InputError("frames: none; pass at least one")
-    results.set_objects(VideoObjects([], results.frame_times, LazyMaps(len(results), lambda _: empty)), cuts)
-    return results

@@ -230,7 +230,7 @@ class _Trail:
 def _rate_in_box(candidate: Candidate, box: Mask) -> float:
     """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
     fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
-    return candidate.quality + 2 * fit + 2 * iou(candidate.logits > 1, candidate.logits > -1)
+    return candidate.quality + 2 * fit + 2 * candidate.stability
 
 
 def _surrounds(mask: Mask, box: Mask) -> bool:
@@ -243,9 +243,9 @@ def _surrounds(mask: Mask, box: Mask) -> bool:
 def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:
     """Return logits that follow the corrected mask of their frame wherever they contradict one of its points."""
     for prompt in clicks:
-        for points, is_inside in (prompt.add, True), (prompt.remove, False):
+        for is_inside in True, False:
             wrong = ((logits > 0) != is_inside) & (corrected == is_inside)
-            points = tuple(point for point in points if wrong[cell_at(point, wrong.shape)])
+            points = tuple(point for point in prompt.list_points(is_inside) if wrong[cell_at(point, wrong.shape)])
             region = touched_regions(wrong, draw_points(points, wrong.shape, 0))
             logits = np.where(region, CERTAIN if is_inside else -CERTAIN, logits)
     return logits

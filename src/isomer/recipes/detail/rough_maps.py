@@ -14,8 +14,8 @@ from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
+from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend
-from isomer.segment import Segmenter
 from isomer.segment.appearance_features import add_logits, load_appearance_network
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
@@ -53,7 +53,7 @@ class ImagePredictor:
         second = np.where(moved[..., 3:] > 127, moved[..., :3], self._move(first))
         flow = flow_to_image(self._flow.estimate(first, second))
         probability = self._backends[side](first[None], flow[None])[0]
-        probability = add_logits(probability, self._compute_appearance(first, flow).logits)
+        probability = add_logits(probability, self._compute_appearance(first, flow))
         rough = probability_to_uint8(resize_map(probability, *mask.shape))
         return Example(image, mask, rough, share=min((side / _SIZES[-2]) ** 3, 1))
 

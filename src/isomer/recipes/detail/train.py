@@ -26,6 +26,7 @@ from isomer.media.images.resize import downscale
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
+from isomer.pipeline import Segmenter
 from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
 from isomer.recipes.detail.convert import export_detail
@@ -33,7 +34,6 @@ from isomer.recipes.detail.network import DetailNetwork
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
 from isomer.recipes.detail.samples import CloseUpSampler, Sample, simulate_last
 from isomer.recipes.progress import TrainingProgress
-from isomer.segment import Segmenter
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
 from isomer.training.pruning import prune_blocks

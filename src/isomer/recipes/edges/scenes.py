@@ -9,8 +9,8 @@ import cv2
 import numpy as np
 
 from isomer.masks import iou
+from isomer.pipeline import Segmenter
 from isomer.recipes.edges.hair import Values, add_hair
-from isomer.segment import Segmenter
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image

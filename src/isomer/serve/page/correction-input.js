@@ -2,6 +2,8 @@
 
 const MIN_BOX = 0.01; // fraction of the frame's sides; a smaller box is a slip
 const CLICK_PIXELS = 5; // that a pointer may move during a click
+const TAP_PIXELS = 16; // by which a second tap may miss the first
+const REST_MS = 300; // after which a pointer that does not move gets an outline
 const MAX_POINTS = 1024; // of a stroke, as the server demands
 const KEY_STEP = 0.02;
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
@@ -10,13 +12,16 @@ const SVG = "http://www.w3.org/2000/svg";
 export class CorrectionInput {
   /**
    * `picture` is the element that receives clicks, `markers` one over it. `tool()` returns the name of the tool,
-   * `radius()` that of the brush, `isObject(x, y)` whether the mask covers a point. `onBegin()` is called when the
-   * pointer goes down to draw, `onCorrection` with `{ add }`, `{ remove }`, `{ brush }` or `{ box }`, and `onAim()` when
-   * `isAiming` has changed. `zoom` moves the picture when it is dragged.
+   * `radius()` that of the brush; `findOutline(point)` resolves with the polygons of what a click would take. `onBegin()`
+   * is called when the pointer goes down to draw, `onCorrection` with `{ brush }` or `{ box }`, `onClick` with a point,
+   * and `onAim()` when `isAiming` has changed. `zoom` moves the picture when it is dragged.
    */
-  constructor({ picture, markers, tool, radius, isObject, onBegin = () => {}, onCorrection, onAim = () => {}, zoom }) {
-    Object.assign(this, { picture, markers, tool, radius, isObject, onBegin, onCorrection, onAim, zoom });
+  constructor({ picture, markers, tool, radius, findOutline, onBegin = () => {}, onCorrection, onClick, onAim = () => {}, zoom }) {
+    Object.assign(this, { picture, markers, tool, radius, findOutline, onBegin, onCorrection, onClick, onAim, zoom });
     Object.assign(this, { corrections: [], pending: [] });
+    this.clicked = null; // point of the last click
+    this.rest = null; // the `point` at which the pointer is, whether it `hasRested` there, and its `outline`
+    this.outlining = Promise.resolve(); // one request at a time, so that a click waits for one at most
     this.drag = null; // where a pointer went down, and what it has drawn
     this.mouse = null; // where it is over the picture
     this.cross = null; // where the keyboard is
@@ -42,9 +47,11 @@ export class CorrectionInput {
     return this.tool() === "brush" || this.tool() === "eraser";
   }
 
-  /** Show the corrections of a frame, and those that are on their way. */
-  show(corrections, pending = []) {
-    Object.assign(this, { corrections, pending });
+  /** Show the corrections of a frame, and those that are on their way. An outline holds while `scene` is the same. */
+  show(corrections, pending = [], scene = null) {
+    const hasChanged = scene !== this.scene;
+    Object.assign(this, { corrections, pending, scene });
+    if (hasChanged) this.#awaitRest(this.rest?.point);
     this.#draw();
   }
 
@@ -58,6 +65,7 @@ export class CorrectionInput {
     const pending = this.pending.flatMap(create);
     for (const marker of pending) marker.classList.add("pending");
     this.markers.replaceChildren(...this.corrections.flatMap(create), ...pending, ...create(this.drag?.drawn ?? {}));
+    if (this.rest?.outline) this.markers.append(createOutline(this.rest.outline));
     if (this.cross) this.markers.append(createMarker("cross", this.cross));
     const tip = this.cross ?? this.mouse;
     if (tip && this.#paints) this.markers.appendChild(createMarker("tip", tip)).style.height = `${200 * this.radius()}%`;
@@ -66,8 +74,30 @@ export class CorrectionInput {
   #aim(places) {
     const wasAiming = this.isAiming;
     Object.assign(this, places);
+    const point = this.cross ?? (this.mouse && this.#snap(this.mouse, CLICK_PIXELS));
+    if (`${point}` !== `${this.rest?.point}`) this.#awaitRest(point);
     this.#draw();
     if (wasAiming !== this.isAiming) this.onAim();
+  }
+
+  /** Remove the outline, and show that of a point if the pointer stays there. */
+  #awaitRest(point) {
+    clearTimeout(this.rest?.timer);
+    const rest = (this.rest = point ? { point } : null);
+    const showOutline = async () => {
+      if (rest !== this.rest || this.drag) return;
+      rest.hasRested = true;
+      rest.outline = await this.findOutline(point).catch(() => null); // a click reports what is wrong
+      this.#draw();
+    };
+    if (rest && this.findOutline && this.#clicks) rest.timer = setTimeout(() => (this.outlining = this.outlining.then(showOutline)), REST_MS);
+  }
+
+  /** Return the point of the last click or of the outline if it is within some pixels, because hands tremble. */
+  #snap(point, pixels) {
+    const { width, height } = this.picture.getBoundingClientRect();
+    const isNear = (other) => other && Math.hypot((other[0] - point[0]) * width, (other[1] - point[1]) * height) < pixels;
+    return [this.clicked, this.rest?.hasRested && this.rest.point].find(isNear) ?? point;
   }
 
   #locate({ clientX, clientY }) {
@@ -107,7 +137,7 @@ export class CorrectionInput {
     } else if (box) {
       if (Math.min(box[2], box[3]) >= MIN_BOX) this.onCorrection({ box });
     } else if (drag?.isClick && this.#clicks) {
-      this.#select(this.#locate(event));
+      this.#click(this.#snap(this.#locate(event), event.pointerType === "touch" ? TAP_PIXELS : CLICK_PIXELS));
     }
   }
 
@@ -120,8 +150,9 @@ export class CorrectionInput {
     return { brush: { points: [point], radius: this.radius(), erase: this.tool() === "eraser" } };
   }
 
-  #select([x, y]) {
-    this.onCorrection({ [this.isObject(x, y) ? "remove" : "add"]: [[x, y]] });
+  #click(point) {
+    this.clicked = point;
+    this.onClick?.(point);
   }
 
   /** Enter shows the cross. Without it, arrow keys step through the frames. */
@@ -132,7 +163,7 @@ export class CorrectionInput {
     if (event.key === "Enter") {
       if (!cross) this.#aim({ cross: [0.5, 0.5] });
       else if (this.#paints) this.onCorrection(this.#paint(cross));
-      else this.#select(cross);
+      else this.#click(cross);
     } else if (cross && arrow) {
       const step = event.shiftKey ? KEY_STEP / 5 : KEY_STEP;
       this.#aim({ cross: cross.map((value, axis) => round(value + arrow[axis] * step)) });
@@ -160,6 +191,15 @@ function createMarker(kind, [x, y, width, height]) {
   Object.assign(marker.style, { left: `${100 * x}%`, top: `${100 * y}%` });
   if (kind === "box") Object.assign(marker.style, { width: `${100 * width}%`, height: `${100 * height}%` });
   return marker;
+}
+
+function createOutline(polygons) {
+  const outline = document.createElementNS(SVG, "svg");
+  outline.setAttribute("class", "outline");
+  outline.setAttribute("viewBox", "0 0 1 1");
+  outline.setAttribute("preserveAspectRatio", "none");
+  outline.appendChild(document.createElementNS(SVG, "path")).setAttribute("d", polygons.map((points) => `M${points.join(" ")}Z`).join(""));
+  return outline;
 }
 
 function createStroke({ points, radius, erase }, aspect) {

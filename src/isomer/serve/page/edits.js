@@ -5,17 +5,21 @@ import { request } from "./server.js";
 
 export class Edits {
   /**
-   * `dropped` has the IDs of those of the `objects` that are left out, or is null for the server's choice. `onChange()`
-   * is called when the masks have changed, and resolves when the frame shows it; `onState()` when there is news.
+   * `dropped` has the IDs of those of the `objects` that are left out, or is null for the server's choice; while a click
+   * may still split off objects, it can be `{ except }` with the IDs of the others. `onChange()` is called when the masks
+   * have changed, and resolves when the frame shows it; `onState()` when there is news.
+   *
+   * A click is `{ tool, frame, point, isOnObject }`, and gets its `meanings` once they are known.
    */
   constructor({ job, objects, dropped, signal, onChange, onState }) {
     Object.assign(this, { job, objects, dropped, signal, onChange, onState });
-    // A step of the history may have a correction, and may have the `dropped` objects on its far side.
+    // A step of the history may have a correction, the `dropped` objects on its far side, and its `click`.
     this.past = job.corrections.map(() => ({ hasCorrection: true }));
     this.future = job.undone.map(() => ({ hasCorrection: true }));
     this.pending = []; // corrections that are not shown yet
     this.revision = 0; // counts the changes of the corrections
     this.queue = Promise.resolve(); // of edits, which are made one after the other
+    this.outlined = null; // the last click whose meanings were requested before it was made
   }
 
   /** Send a correction. */
@@ -23,10 +27,25 @@ export class Edits {
     this.#make(correction, () => this.#add(correction));
   }
 
-  /** Keep or drop the whole thing at the one point of a correction. */
-  select(correction) {
+  /** Make a click. A second one on the same place replaces the first by its next meaning, if there are several. */
+  click(click) {
+    const correction = toCorrection(click);
     if (this.job.state !== "done") return this.correct(correction); // its objects have no IDs yet
-    this.#make(correction, () => (correction.add ? this.#keepAt(correction) : this.#dropAt(correction)));
+    this.#make(correction, async () => {
+      const meant = (await this.#takeBack(click)) ?? this.#recall(click);
+      return { ...(await (meant.tool === "part" ? this.#add(toCorrection(meant)) : this.#select(meant))), click: meant };
+    });
+  }
+
+  /** Return the outline of what a click would take, or nothing. */
+  async outline(click) {
+    const first = this.#findFirst(click);
+    if (first && first.meanings?.length !== 1) return first.meanings?.[((first.meaning ?? 0) + 1) % first.meanings.length];
+    if (!this.#recall(click).meanings) {
+      const { revision } = this;
+      this.outlined = { ...click, revision, meanings: await this.#listMeanings(click) };
+    }
+    return this.#recall(click).meanings?.[0];
   }
 
   /** Leave an object out, or take it back. */
@@ -42,22 +61,60 @@ export class Edits {
     if (this.future.length) this.#enqueue(() => this.#move(this.future, this.past, "/redo", "POST"));
   }
 
-  async #keepAt(correction) {
-    const id = await this.#findObject(correction.frame, correction.add[0]);
-    return this.#isDropped(id) ? this.#choose(id, false) : this.#add(correction);
+  /** Return a click with its meanings, if they were requested for the masks as they are. */
+  #recall(click) {
+    const { outlined } = this;
+    const isKnown = isSamePlace(outlined, click) && outlined.isOnObject === click.isOnObject && outlined.revision === this.revision;
+    return isKnown ? outlined : click;
   }
 
-  /** Things that touch often share an ID. A point to add gives the clicked one its own; if it has, that is not needed. */
-  async #dropAt(correction) {
-    const { frame, remove: [point] } = correction;
-    const id = await this.#findObject(frame, point);
-    if (id === null) return this.#add(correction); // a speck
-    if (this.objects.find(id)?.category) return this.#choose(id, true);
-    const step = await this.#add({ frame, add: [point] });
-    const ownId = (await this.#findObject(frame, point).catch(() => null)) ?? id;
-    if (ownId !== id) return { ...step, ...this.#choose(ownId, true) };
-    await this.#send("/last", "DELETE");
-    return this.#choose(id, true);
+  /** Return the click of the last step, if another one repeats it and it has a correction to replace. */
+  #findFirst(click) {
+    const step = this.past.at(-1);
+    return step?.hasCorrection && isSamePlace(step.click, click) ? step.click : null;
+  }
+
+  /** If a click repeats one with several meanings, undo that and return it with the next. */
+  async #takeBack(click) {
+    const first = this.#findFirst(click);
+    if (!first || first.meanings?.length < 2) return null;
+    await this.#move(this.past, this.future, "/last", "DELETE");
+    first.meanings ??= await this.#listMeanings(first).catch(() => []); // a finger does not rest before it taps
+    if (first.meanings.length > 1) return { ...first, meaning: ((first.meaning ?? 0) + 1) % first.meanings.length };
+    await this.#move(this.future, this.past, "/redo", "POST");
+    return null;
+  }
+
+  async #listMeanings(click) {
+    const { tool, frame, point: [x, y], isOnObject } = click;
+    const id = tool === "part" ? null : await this.#findObject(click);
+    if (this.#isWhole(id, click)) return [];
+    const remove = isOnObject && id === null && tool !== "only";
+    return (await this.#get("corrections/meanings", { frame, x, y, remove })).meanings;
+  }
+
+  /** Things share IDs, also in frames other than the clicked one. So the thing first gets its own, which is then chosen. */
+  async #select(click) {
+    const { tool, frame, point, isOnObject, meaning } = click;
+    let id = await this.#findObject(click);
+    let step = {};
+    if (id === null && tool === "select") {
+      step = await this.#add(toCorrection(click)); // a speck, a hole or a new thing
+      if (isOnObject) return step;
+    } else if (!this.#isWhole(id, click)) {
+      step = await this.#add({ frame, add: [point], select: true, meaning });
+    }
+    if (step.hasCorrection) id = (await this.#findObject(click).catch(() => null)) ?? id;
+    if (id === null) return step;
+    if (tool === "select") return { ...step, id, ...this.#choose(id, isOnObject) };
+    [step.dropped, this.dropped] = [this.dropped, { except: [id] }];
+    return { ...step, id };
+  }
+
+  /** Whether a click means all of an object: one that the detector has named, or that an earlier click has split off. */
+  #isWhole(id, click) {
+    const isRepeated = click.tool === "only" && isSamePlace(this.past.at(-1)?.click, click);
+    return Boolean(this.objects.find(id)?.category) || ((isRepeated || !click.isOnObject) && this.past.some((step) => step.id === id));
   }
 
   #isDropped(id) {
@@ -66,8 +123,10 @@ export class Edits {
 
   #choose(id, isDropped) {
     const step = { dropped: this.dropped };
-    const others = this.objects.findDropped(this.dropped).filter((other) => other !== id);
-    this.dropped = isDropped ? [...others, id] : others;
+    const except = this.dropped?.except;
+    const others = (except ?? this.objects.findDropped(this.dropped)).filter((other) => other !== id);
+    if (except) this.dropped = { except: isDropped ? others : [...others, id] };
+    else this.dropped = isDropped ? [...others, id] : others;
     return step;
   }
 
@@ -84,9 +143,12 @@ export class Edits {
     to.push(from.pop());
   }
 
-  async #findObject(frame, [x, y]) {
-    const path = `v1/jobs/${this.job.id}/objects/at?${new URLSearchParams({ frame, x, y })}`;
-    return (await (await request(path, { signal: this.signal })).json()).number;
+  async #findObject({ frame, point: [x, y] }) {
+    return (await this.#get("objects/at", { frame, x, y })).number;
+  }
+
+  async #get(path, parameters) {
+    return (await request(`v1/jobs/${this.job.id}/${path}?${new URLSearchParams(parameters)}`, { signal: this.signal })).json();
   }
 
   async #send(path, method, correction) {
@@ -118,4 +180,12 @@ export class Edits {
       if (!this.signal.aborted) showNotice(`${error.message} The change was not made.`);
     }
   }
+}
+
+function toCorrection({ tool, frame, point, isOnObject, meaning }) {
+  return { frame, [isOnObject && tool !== "only" ? "remove" : "add"]: [point], meaning };
+}
+
+function isSamePlace(click, other) {
+  return click?.tool === other.tool && click.frame === other.frame && `${click.point}` === `${other.point}`;
 }

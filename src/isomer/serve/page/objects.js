@@ -18,14 +18,16 @@ export class ObjectList {
     return this.objects.find(({ number }) => number === id);
   }
 
-  /** Return the IDs of the objects that a choice leaves out: its own, or for null the bystanders. */
+  /** Return the IDs of the objects that a choice leaves out: its own, all but those `except`, or for null the bystanders. */
   findDropped(dropped) {
-    return dropped ?? this.objects.filter((object) => !object.is_shown).map(({ number }) => number);
+    if (Array.isArray(dropped)) return dropped;
+    return this.objects.filter((object) => !(dropped?.except.includes(object.number) ?? object.is_shown)).map(({ number }) => number);
   }
 
   /** Return a choice as parameters of a request; results with separate objects have bystanders unless these name them. */
   toParameters(dropped, areSeparate = false) {
     if (!dropped && !areSeparate) return [];
+    if (dropped?.except?.length) return dropped.except.map((id) => ["keep", id]);
     const ids = this.findDropped(dropped);
     return ids.length ? ids.map((id) => ["drop", id]) : [["keep", "all"]];
   }

@@ -19,10 +19,12 @@ export class OpenJob {
     this.address = `v1/jobs/${job.id}`;
     this.times = null; // of the frames in seconds, once the job is done
     this.doubtful = []; // frames, the worst first
+    this.empty = null; // frames without an object, when the timeline was last loaded
     this.spread = null; // how far the last correction has come, while it is on its way
     this.isUpdating = false;
     this.loaded = { objects: null, video: null }; // for which state of the edits
     const onChange = () => {
+      this.empty ??= [];
       onEdit();
       this.onState();
       return this.update();
@@ -146,15 +148,17 @@ export class OpenJob {
     this.signal.throwIfAborted();
     if (revision !== edits.revision) return;
     this.objects.show(objects, this.frameCount);
-    edits.dropped &&= edits.dropped.filter((id) => this.objects.find(id)); // corrections remove some
+    edits.dropped &&= this.objects.findDropped(edits.dropped).filter((id) => this.objects.find(id)); // corrections remove some
     this.loaded.objects = revision;
     this.onState();
   }
 
   async #loadTimeline() {
-    const { cuts, doubtful } = await this.#read(`timeline?${this.#describeChoice()}`);
+    const { cuts, doubtful, empty } = await this.#read(`timeline?${this.#describeChoice()}`);
     this.signal.throwIfAborted();
-    this.doubtful = doubtful;
+    const count = new Set([...(this.empty ?? empty), ...empty]).size - (this.empty ?? empty).length;
+    if (count) showNotice(`The change leaves no object in ${count} of ${this.frameCount} frames.`);
+    Object.assign(this, { doubtful, empty });
     this.timeline.showMarks({ cut: cuts, doubt: doubtful });
   }
 }

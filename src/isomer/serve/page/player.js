@@ -18,8 +18,9 @@ import { isVisible, showView } from "./views.js";
 import { Zoom } from "./zoom.js";
 
 const TOOL_HELP = {
-  select: "Click a thing to keep or drop all of it.",
-  part: "Click a part that is missing or too much.",
+  select: "Click a thing to keep or drop it; again for more or less.",
+  only: "Click the one thing to keep; again for more or less.",
+  part: "Click a part to add or remove it; again for more or less.",
   brush: "Paint what is missing.",
   eraser: "Paint over what is too much.",
   box: "Drag a box around the whole object.",
@@ -42,9 +43,10 @@ const input = new CorrectionInput({
   markers: $("markers"),
   tool: () => selected("tool"),
   radius: () => Number($("brush-size").value),
-  isObject: (x, y) => renderer.isObject(x, y),
+  findOutline,
   onBegin: () => current.preview.seek(current.preview.index),
   onCorrection: correct,
+  onClick: click,
   onAim: draw,
   zoom,
 });
@@ -114,7 +116,7 @@ export function connectPlayer(description) {
     [null, ["End"], () => current.preview.seek(Infinity)],
     [null, ["["], () => $("brush-size").stepDown()],
     [null, ["]"], () => $("brush-size").stepUp()],
-    ...Object.entries({ v: "select", p: "part", b: "brush", e: "eraser", r: "box" }).map(([key, tool]) => [null, [key], () => chooseTool(tool)]),
+    ...Object.entries({ v: "select", k: "only", p: "part", b: "brush", e: "eraser", r: "box" }).map(([key, tool]) => [null, [key], () => chooseTool(tool)]),
   ];
   for (const [id, , action] of actions) if (id) $(id).onclick = action;
   connectShortcuts(Object.fromEntries(actions.flatMap(([, keys, action]) => keys.map((key) => [key, action]))), () => isVisible("player"));
@@ -158,6 +160,7 @@ function showPlaying() {
   $("play").classList.toggle("on", isPlaying);
   $("play").setAttribute("aria-label", isPlaying ? "Pause" : "Play");
   draw();
+  showMarkers();
 }
 
 function showSettings() {
@@ -167,8 +170,10 @@ function showSettings() {
 }
 
 function showMarkers() {
-  const isHere = ({ frame }) => frame === current.preview.index;
-  input.show(current.job.corrections.filter(isHere), current.edits.pending.filter(isHere));
+  const { job, preview, edits, isDone } = current;
+  const isHere = ({ frame }) => frame === preview.index;
+  const scene = [job.id, isDone, preview.index, preview.isPlaying, selected("tool"), edits.revision, edits.past.length, edits.pending.length];
+  input.show(job.corrections.filter(isHere), edits.pending.filter(isHere), scene.join());
 }
 
 /** Show all that follows from the progress of the job and from the edits. */
@@ -209,15 +214,30 @@ function chooseTool(tool) {
   $("tool-help").textContent = TOOL_HELP[tool];
   $("brush-size").hidden = tool !== "brush" && tool !== "eraser";
   draw();
+  showMarkers();
 }
 
 /** Correct the frame that is shown. */
 function correct(change) {
   const { preview, edits } = current;
-  const correction = { frame: preview.index, ...change };
   preview.seek(preview.index);
-  if (selected("tool") === "select" && !change.redraw) edits.select(correction);
-  else edits.correct(correction);
+  edits.correct({ frame: preview.index, ...change });
+}
+
+function describeClick(point) {
+  return { tool: selected("tool"), frame: current.preview.index, point, isOnObject: renderer.isObject(...point) };
+}
+
+function click(point) {
+  const { preview, edits } = current;
+  if (selected("tool") === "only" && current.job.state !== "done") return showNotice("You can keep one thing when all frames are done.");
+  edits.click(describeClick(point));
+  preview.seek(preview.index);
+}
+
+async function findOutline(point) {
+  const canAsk = current?.isDone && !current.preview.isPlaying && !current.edits.pending.length;
+  return canAsk ? current.edits.outline(describeClick(point)) : null;
 }
 
 function goToNextDoubt() {

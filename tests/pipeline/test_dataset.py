@@ -13,7 +13,7 @@ from isomer.cli.main import main
 from isomer.datasets.layouts import find_frame_folders
 from isomer.errors import InputError
 from isomer.media import Frame, SegmentedFrame
-from isomer.segment.dataset import predict_dataset
+from isomer.pipeline.dataset import predict_dataset
 
 
 class BrightnessSegmenter:

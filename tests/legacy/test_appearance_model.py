@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
+from isomer._legacy.appearance_model import FULL_WEIGHT_CELLS, MAX_CELLS, RIDGE, AppearanceModel, Regression, Sample
 from isomer.masks import remove_regions
-from isomer.segment.appearance import FULL_WEIGHT_CELLS, MAX_CELLS, RIDGE, AppearanceModel, Regression, Sample
 
 CELL = 4
 GRID = (10, 16)

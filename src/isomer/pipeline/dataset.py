@@ -19,7 +19,7 @@ from isomer.media.images.files import read_gray
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.stream import write_frames
 from isomer.options import VideoOptions
-from isomer.segment.segmenter import Segmenter
+from isomer.pipeline.segmenter import Segmenter
 
 SETTINGS = "predictions.json"
 """Name of the file with the options of the maps."""
@@ -59,7 +59,7 @@ def check_dataset(
         raise InputError(f"{output}: is a file, not a folder; use another name")
     stated = read_settings(output)
     if any(stated.get(name, value) != value for name, value in settings.items()):
-        raise _other_settings(output)
+        raise other_settings(output)
     return folders
 
 
@@ -75,7 +75,7 @@ def read_settings(output: Path) -> dict[str, Any]:
     try:
         content = dict(json.loads(path.read_bytes()))
     except (OSError, ValueError, TypeError, RecursionError) as error:
-        raise _other_settings(output) from error
+        raise other_settings(output) from error
     PREDICTIONS.check(path, content)
     return content
 
@@ -119,7 +119,8 @@ def predict_dataset(
         yield SequencePrediction(name, target, len(names), finished)
 
 
-def _other_settings(output: Path) -> InputError:
+def other_settings(output: Path) -> InputError:
+    """Return the error for a folder that has maps of other options."""
     return InputError(f"{output}: contains maps with other options ({SETTINGS}); use another folder")
 
 

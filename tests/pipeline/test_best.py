@@ -1,4 +1,4 @@
-"""With three passes, SAM 2 corrects what the network gets wrong in some frames."""
+"""With `best`, SAM 2 corrects what the network gets wrong in some frames."""
 
 import numpy as np
 import pytest
@@ -50,11 +50,12 @@ def test_a_key_frame_that_the_tracker_skips_is_mended_too(color_sam):
 
 
 def test_nothing_is_drawn_in_a_video_without_an_object():
-    assert not np.any(segment([frame.image for frame, _ in render_boxes([], 2)]))
+    with pytest.warns(UserWarning, match="no object found"):
+        assert not np.any(segment([frame.image for frame, _ in render_boxes([], 2)]))
 
 
 def test_frames_that_can_be_read_only_once_are_refused():
-    with pytest.raises(InputError, match="passes=3 reads them three times"):
+    with pytest.raises(InputError, match="these options read them several times"):
         segment(iter([]))
 
 

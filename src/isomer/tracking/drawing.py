@@ -1,0 +1,61 @@
+"""Draw a tracked object into the frames of results."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.cuts import is_repeated
+from isomer.flow.shot import Shot
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability
+from isomer.objects.detail import DetailRefiner
+from isomer.results import Results
+from isomer.tracking.geometry import depth_in, distance_to
+from isomer.tracking.layers import Layers
+from isomer.tracking.prompt import Prompt
+from isomer.tracking.tracker import TrackedFrame
+
+_DETAIL_REACH = 0.012  # distance by which detail may move the outline in a key frame, as a fraction of the longer side
+
+
+def draw_tracked(
+    shot: Shot,
+    results: Results,
+    prompt: Prompt,
+    frames: Iterable[TrackedFrame],
+    refiner: DetailRefiner,
+    fixed: Collection[int] = (),
+    unique: Collection[int] = (),
+) -> Iterator[int]:
+    """Store tracked frames but for `fixed` ones. A repeated frame gets the same result, unless it is `unique`."""
+    held: dict[bool, tuple[int, NDArray[np.uint8]]] = {}  # the first of the equal frames on each side of the start
+    start = None
+    for frame in frames:
+        position, image, shape = frame.position, shot.image(frame.position), shot.map_shape(frame.position)
+        if start is None:
+            start, held = position, dict.fromkeys((False, True), (position, image))
+        source, source_image = held[position > start]
+        is_same = position != start and is_repeated(source_image, image)
+        if not is_same:
+            held[position > start] = position, image
+        if position in fixed:
+            pass
+        elif is_same and position not in unique:
+            results.write(position, results.maps[source], results.labels[source], [prompt.object_id])
+        else:
+            probability = _add_detail(refiner, shot, frame._replace(probability=resize_map(frame.probability, *shape)))
+            Layers(results, position, shape).draw(prompt, probability)
+        yield position
+
+
+def _add_detail(refiner: DetailRefiner, shot: Shot, frame: TrackedFrame) -> Probability:
+    """Return a map with a finer outline. What SAM 2 has decided away from the outline stays."""
+    mask = frame.probability >= 0.5
+    if not refiner.is_on or not mask.any():
+        return frame.probability
+    refined = resize_map(refiner(shot.image(frame.position), frame.probability), *mask.shape)
+    reach = _DETAIL_REACH * max(mask.shape) * (1 if frame.is_key else 2)
+    return np.where(np.maximum(distance_to(mask), depth_in(mask)) <= reach, refined, frame.probability)

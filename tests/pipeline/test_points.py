@@ -1,0 +1,101 @@
+"""A point means the thing under it in every frame, also where the stream takes two things for one."""
+
+from pathlib import Path
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+
+import isomer
+from isomer.cli.main import main
+from isomer.masks import iou
+from isomer.media.images.files import read_gray, write_image
+from isomer.objects.corrections import Correction
+
+OWNER, DOG = 1, 2
+BOXES = [
+    MovingBox(RED, (70, 130), lambda n: (60, 30)),
+    MovingBox(BLUE, (70, 70), lambda n: (130 + 8 * max(n - 3, 0), 90)),
+]
+FRAMES, TRUTH = zip(*render_boxes(BOXES, 8), strict=True)  # they touch in the first four
+IMAGES = [frame.image for frame in FRAMES]
+
+pytestmark = pytest.mark.usefixtures("color_sam", "color_network")
+
+
+@pytest.fixture(autouse=True)
+def clip(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    for frame in FRAMES:
+        write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image)
+
+
+def worst(masks, *ids):
+    return min(iou(mask, np.isin(truth, ids)) for mask, truth in zip(masks, TRUTH, strict=True))
+
+
+def read(folder):
+    return [read_gray(path) > 127 for path in sorted(Path(folder).rglob("*.png"))]
+
+
+def run(command):
+    assert main([*command.split(), "-q"]) == 0
+
+
+@pytest.mark.parametrize(
+    ("option", "thing"),
+    [("--at 95,50@0", OWNER), ("--keep 95,150@7", OWNER), ("--keep 160,120@0", DOG), ("--drop 95,50@7", DOG)],
+)
+def test_one_of_two_who_touch(option, thing):
+    run(f"segment clip --detail 0 --format masks -o out {option}")
+    assert worst(read("out"), thing) > 0.9
+
+
+def test_a_point_means_the_same_in_a_project_which_stays_as_it_is():
+    run("objects clip --detail 0 -o clip.isomer.json")
+    stored = {path: path.read_bytes() for path in Path().glob("clip.*")}
+    run("segment clip.isomer.json --drop 95,50@7 --format masks -o out")
+    assert worst(read("out"), DOG) > 0.9
+    assert stored == {path: path.read_bytes() for path in Path().glob("clip.*")}
+
+
+def test_frames_in_memory_and_a_dataset_take_a_point():
+    frames = isomer.Segmenter(backend=ColorBackend(), detail=0)(IMAGES, at=(160, 120, 0))
+    assert worst([frame.mask() for frame in frames], DOG) > 0.9
+    frames = isomer.Segmenter(backend=ColorBackend(), detail=0, drop=[(160, 120, 0)])(isomer.open_frames("clip"))
+    assert worst([frame.mask() for frame in frames], OWNER) > 0.9
+    Path("dataset").mkdir()
+    Path("clip").rename("dataset/clip")
+    run("predict dataset --detail 0 --keep 0.3,0.3@0 -o maps")
+    assert worst(read("maps"), OWNER) > 0.9
+
+
+def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair(monkeypatch):
+    monkeypatch.setitem(vars(isomer.tracking.rules.RULES), "doubt", 10)
+    with isomer.Session(IMAGES, detail=0) as session:
+        meanings = session.list_meanings(0, 0.3, 0.25)
+        areas = [round(mask.mean() / (TRUTH[0] == OWNER).mean(), 1) for mask in meanings]
+        assert (areas[0], sorted(areas)) == (1, [0.5, 1, 1.5])
+        session.add(Correction(0, add=((0.3, 0.25),), meaning=areas.index(0.5)))
+        assert session.mask(0).mean() == pytest.approx((TRUTH[0] == OWNER).mean() / 2, rel=0.1)
+
+
+LATE_DOG = [
+    frame.image
+    for frame, _ in render_boxes([BOXES[0], MovingBox(BLUE, (70, 90), lambda n: (220, 40) if n > 2 else None)], 8)
+]
+
+
+def test_a_click_says_how_many_frames_it_empties():
+    with isomer.Session(LATE_DOG, detail=0, key_interval=1) as session:
+        session.click(7, 95, 50)
+        session.click(7, 250, 80)
+        session.finish()  # a warning would be an error
+        session.click(7, 95, 50, remove=True)
+        with pytest.warns(UserWarning, match="no object in 3 of 8 frames"):
+            session.finish()
+
+
+def test_drop_says_how_many_frames_it_empties():
+    with pytest.warns(UserWarning, match="drop: leaves no object in 3 of 8 frames"):
+        list(isomer.Segmenter(backend=ColorBackend(), detail=0, key_interval=1, smoothing=0, drop=[1])(LATE_DOG))
