@@ -149,7 +149,7 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     segmenter, shard = Segmenter(backend=backend, size=64, detail=64, appearance=0, ahead=0), Shard(160, 190)
 
     def segment(some_frames: list[Frame]) -> dict[int, int]:
-        return {maps.frame.index: maps.values.max() for maps in segmenter.predict_stored_maps(some_frames, flow=False)}
+        return {maps.frame.index: maps.values.max() for maps in segmenter._stream.predict_maps(some_frames, flow=False)}
 
     whole, part = segment(frames), segment(frames[slice(*shard.needed)])
     assert shard.needed[0] > 0

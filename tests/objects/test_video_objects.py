@@ -225,7 +225,8 @@ def clip(tmp_path: Path, color_network: None) -> Path:
 def test_every_output_contains_only_the_selected_objects(key_interval: int | None, clip: Path, tmp_path: Path) -> None:
     formats = ["masks", "palette", "probabilities", "cutouts"]
     options = {"keep": ["1", "3"], "drop": ["largest"], "key_interval": key_interval}
-    segment_video(clip, tmp_path / "out", formats=formats, objects=True, **options)
+    with pytest.warns(UserWarning, match="drop: leaves no object in"):
+        segment_video(clip, tmp_path / "out", formats=formats, objects=True, **options)
     truth = [truth for _, truth in render_boxes(BOXES, 20)]
     for position, frame in enumerate(open_frames(clip)):
         mask = read_gray(tmp_path / f"out/clip_masks/{frame.name}.png") > 0

@@ -82,7 +82,7 @@ def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair(monkeypatch):
 
 LATE_DOG = [
     frame.image
-    for frame, _ in render_boxes([BOXES[0], MovingBox(BLUE, (70, 90), lambda n: (220, 40) if n > 2 else None)], 8)
+    for frame, _ in render_boxes([BOXES[0], MovingBox(BLUE, (40, 50), lambda n: (230, 60) if n > 2 else None)], 8)
 ]
 
 

@@ -90,6 +90,9 @@ class Eraser:
             (self._folder / f"prepared-{other}").touch()
             yield
 
+    def list_meanings(self, frame: int, x: float, y: float, *, remove: bool) -> list[Mask]:
+        return []
+
     def undo(self) -> None:
         self.results.undo()
 

@@ -61,10 +61,13 @@ class Layers:
             supported = to_probability(to_logits(probability) + _SUPPORT * to_logits(self.probability))
             probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
         mask = probability >= self._results.threshold
-        if prompt.source_id or prompt.rest_id:  # toes that the tracker has missed would float beside another object
-            scraps = _find_scraps(subtract(self.mask & ~own, mask), mask)
-            probability, mask = np.where(scraps, self.probability, probability), mask | scraps
         others = self.mask & ~own
+        if prompt.source_id or prompt.rest_id:  # toes that the tracker has missed would float beside another object
+            scraps = _find_scraps(subtract(others, mask), mask)
+            if prompt.effect is Effect.TRIM:  # a selection: they may as well be of somebody behind it
+                others &= ~scraps
+            else:
+                probability, mask = np.where(scraps, self.probability, probability), mask | scraps
         touched = touched_regions(others, mask)
         stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
         ids = np.where(mask, prompt.object_id, owners * stays).astype(np.uint8)
