@@ -74,3 +74,19 @@ def test_a_companion_that_touches_the_tracked_object_stays(color_sam):
     frames, truths = zip(*render_boxes(boxes, 6), strict=True)
     results = Segmenter(passes=3, key_interval=1, backend=ColorBackend())([frame.image for frame in frames])
     assert min(iou(result.mask(), truth > 0) for result, truth in zip(results, truths, strict=True)) > 0.9
+
+
+@pytest.mark.parametrize("blinks", [False, True])
+def test_a_small_object_is_main_in_all_frames_or_in_none(color_sam, blinks):
+    class Backend(ColorBackend):
+        calls = 0
+
+        def start(self, frames, flows):
+            maps, self.calls = super().start(frames, flows)(), self.calls + 1
+            maps[..., maps.shape[2] // 2 :] *= not blinks or self.calls > 4
+            return lambda: maps
+
+    boxes = [MovingBox(RED, (80, 100), lambda n: (30 + 2 * n, 40)), MovingBox(BLUE, (40, 50), lambda n: (240, 60))]
+    frames, truths = zip(*render_boxes(boxes, 8), strict=True)
+    results = Segmenter(passes=3, key_interval=1, smoothing=0, backend=Backend())([frame.image for frame in frames])
+    assert [r.mask()[truth == 2].mean() > 0.5 for r, truth in zip(results, truths, strict=True)] == [not blinks] * 8

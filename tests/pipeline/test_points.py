@@ -72,7 +72,7 @@ def test_frames_in_memory_and_a_dataset_take_a_point():
 
 def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair(monkeypatch):
     monkeypatch.setitem(vars(isomer.tracking.rules.RULES), "doubt", 10)
-    with isomer.Session(IMAGES, detail=0) as session:
+    with isomer.Session(IMAGES) as session:
         meanings = session.list_meanings(0, 0.3, 0.25)
         areas = [round(mask.mean() / (TRUTH[0] == OWNER).mean(), 1) for mask in meanings]
         assert (areas[0], sorted(areas)) == (1, [0.5, 1, 1.5])
@@ -87,7 +87,7 @@ LATE_DOG = [
 
 
 def test_a_click_says_how_many_frames_it_empties():
-    with isomer.Session(LATE_DOG, detail=0, key_interval=1) as session:
+    with isomer.Session(LATE_DOG, key_interval=1) as session:
         session.click(7, 95, 50)
         session.click(7, 250, 80)
         session.finish()  # a warning would be an error

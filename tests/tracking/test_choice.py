@@ -25,8 +25,8 @@ def main_names(*frames):
     return sorted(thing.name for thing in select_main(link(*frames)))
 
 
-def streamed(object_id, box, support=1.0):
-    return Thing([Sighting(0, Detection(box, {"": 1}), support=support)], object_id, is_detected=False)
+def streamed(object_id, box):
+    return Thing([Sighting(0, Detection(box, {"": 1}), support=1)], object_id, is_detected=False)
 
 
 @pytest.mark.parametrize(
@@ -99,5 +99,5 @@ def test_two_who_share_an_object_of_the_stream_are_tracked_apart():
 
 
 def test_the_stream_decides_where_it_shows_none_of_the_detected_things():
-    things = pool(link([("person", LEFT, 0, 5, 0.0)]), [streamed(1, RIGHT), streamed(2, CENTER, support=0.0)])
+    things = pool(link([("person", LEFT, 0, 5, 0.0)]), [streamed(1, RIGHT)])
     assert [thing.object_id for thing in select_main(things)] == [1]

@@ -14,7 +14,6 @@ from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame
 from isomer.networks.detector import load_detector
-from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
@@ -88,7 +87,7 @@ def fill_results(
         _store_stream(stream, frames, results, report)
         return
     window = None if options.crop is None else parse_crop(str(options.crop))
-    parts, runtime = CheckedFrames(frames, window), Runtime.from_options(options)
+    parts = CheckedFrames(frames, window)
     with Results(threshold=options.threshold) as streamed:
         if stream:
             _store_stream(stream.without_crop(), parts, streamed, lambda _: on_progress(_STREAMING * len(streamed)))
@@ -100,7 +99,7 @@ def fill_results(
         def advance(fraction: float) -> None:
             on_progress(start + fraction * (len(streamed) - start))
 
-        with Canvas(streamed, DetailRefiner(options.preset_values.detail, runtime)) as canvas:
+        with Canvas(streamed) as canvas:
             draw_choice(parts, canvas, options, read_wish(options, only_selected), advance)
             for frame in store_canvas(frames, canvas, results, window):
                 on_frame(frame)
@@ -129,7 +128,7 @@ def _warn_unused(options: VideoOptions) -> None:
 
 def open_session(frames: Iterable[Frame], results: Results, options: VideoOptions) -> Session:
     """Return a session that corrects results."""
-    return Session(frames, results, detail=options.preset_values.detail, runtime=Runtime.from_options(options))
+    return Session(frames, results, runtime=Runtime.from_options(options))
 
 
 def finish_tracking(session: Session, progress: bool = False) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterator
 from contextlib import ExitStack
+from functools import cache, partial
 from typing import NamedTuple
 
 import cv2
@@ -14,7 +15,6 @@ from numpy.typing import NDArray
 from isomer.masks import Mask, Probability, touched_regions
 from isomer.media import LabelMap
 from isomer.media.labels import object_ids, resize_labels
-from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import LazyMaps
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
@@ -25,6 +25,7 @@ from isomer.tracking.geometry import box_around, subtract
 from isomer.tracking.layers import Layers, keep_part, select_certain, select_large
 from isomer.tracking.proposers import propose_thing
 from isomer.tracking.rules import RULES
+from isomer.tracking.sources import find_main_ids
 from isomer.tracking.things import Thing, is_same_box, kind_of
 from isomer.tracking.tracker import Tracker
 
@@ -44,19 +45,19 @@ class Canvas(ExitStack):
 
     Args:
         streamed: Results of the stream, or empty ones with the cuts; they stay as they are.
-        refiner: Adds detail to the tracker's outlines.
 
     Attributes:
         streamed: The same results.
         objects: The choice of each ID, in the order in which they were drawn.
     """
 
-    def __init__(self, streamed: Results, refiner: DetailRefiner) -> None:
+    def __init__(self, streamed: Results) -> None:
         super().__init__()
         self.objects: dict[int, Choice] = {}
-        self.streamed, self._refiner = streamed, refiner
+        self.streamed = streamed
         self._free_ids: list[int] = sorted({*range(1, _MAX_ID + 1)} - {obj.id for obj in streamed.objects.objects})
         self._layers: dict[Role, Results] = {}  # apart, because the box of a lap has the cat on it too
+        self._find_main_ids = cache(partial(find_main_ids, streamed))
         self._redrawn: dict[range, set[int]] = {}  # by shot: the stream's IDs that a tracked thing stands for
 
     def draw(self, tracker: Tracker, choice: Choice) -> Iterator[int]:
@@ -75,7 +76,7 @@ class Canvas(ExitStack):
 
         for prompts in filter(None, propose_thing(tracker, thing, object_id, self.streamed)):
             frames, position = tracker.track(prompts, read_mask), None
-            for position in draw_tracked(shot, results, prompts[0], frames, self._refiner, fixed=absent):
+            for position in draw_tracked(shot, results, prompts[0], frames, fixed=absent):
                 yield position
             if position is not None:
                 self._redrawn.setdefault(shot.positions, set()).add(object_id)
@@ -93,6 +94,7 @@ class Canvas(ExitStack):
         stream = Layers(streamed, position, shape)
         kept = stream.mask_of(*self.objects.keys() - redrawn)
         is_main = resize_labels(streamed.main_maps[position], shape) >= 255 * streamed.threshold
+        is_main &= stream.mask_of(*self._find_main_ids(streamed.shot_at(position)))
         stays = subtract(kept | (stream.mask & ~is_main), drawn)
         stays |= _select_rest(stream.probability, stream.mask & is_main & ~kept, drawn)
         total, main = (keep_part(stream.probability, stream.mask, part) for part in (stays, stays & is_main))

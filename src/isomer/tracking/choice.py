@@ -98,7 +98,7 @@ def select_main(things: Sequence[Thing]) -> list[Thing]:
     if not any(thing.is_supported for thing in detected):  # then the stream knows better
         detected = []
     main = _add_companions(detected[0], [t for t in detected[1:] if t.is_certain or not t.name]) if detected else []
-    streamed = [thing for thing in things if thing.object_id and thing.is_supported and thing not in main]
+    streamed = [thing for thing in things if thing.object_id and thing not in main]
     # Of one that the detector's things are parts of, the rest stays where it is large and certain.
     return main + [thing for thing in streamed if not any(_is_part(part, thing) for part in main)]
 

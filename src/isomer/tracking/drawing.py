@@ -10,15 +10,10 @@ from numpy.typing import NDArray
 from isomer.flow.cuts import is_repeated
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
-from isomer.masks import Probability
-from isomer.objects.detail import DetailRefiner
 from isomer.results import Results
-from isomer.tracking.geometry import depth_in, distance_to
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Prompt
 from isomer.tracking.tracker import TrackedFrame
-
-_DETAIL_REACH = 0.012  # distance by which detail may move the outline in a key frame, as a fraction of the longer side
 
 
 def draw_tracked(
@@ -26,7 +21,6 @@ def draw_tracked(
     results: Results,
     prompt: Prompt,
     frames: Iterable[TrackedFrame],
-    refiner: DetailRefiner,
     fixed: Collection[int] = (),
     unique: Collection[int] = (),
 ) -> Iterator[int]:
@@ -46,16 +40,5 @@ def draw_tracked(
         elif is_same and position not in unique:
             results.write(position, results.maps[source], results.labels[source], [prompt.object_id])
         else:
-            probability = _add_detail(refiner, shot, frame._replace(probability=resize_map(frame.probability, *shape)))
-            Layers(results, position, shape).draw(prompt, probability)
+            Layers(results, position, shape).draw(prompt, resize_map(frame.probability, *shape))
         yield position
-
-
-def _add_detail(refiner: DetailRefiner, shot: Shot, frame: TrackedFrame) -> Probability:
-    """Return a map with a finer outline. What SAM 2 has decided away from the outline stays."""
-    mask = frame.probability >= 0.5
-    if not refiner.is_on or not mask.any():
-        return frame.probability
-    refined = resize_map(refiner(shot.image(frame.position), frame.probability), *mask.shape)
-    reach = _DETAIL_REACH * max(mask.shape) * (1 if frame.is_key else 2)
-    return np.where(np.maximum(distance_to(mask), depth_in(mask)) <= reach, refined, frame.probability)

@@ -19,7 +19,6 @@ from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import object_ids
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
-from isomer.objects.detail import DetailRefiner
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
@@ -42,10 +41,9 @@ class Session:
         frames: RGB images, uint8 [H, W, 3], in a list or an array; or `Frame`s that can be read again, such as
             `isomer.open_frames(path)`.
         results: Results of these frames, which the session changes; None to begin without objects.
-        detail: Side in pixels of the close-ups in which outlines are refined; 0 for none.
+        detail: Has no effect; earlier versions took it.
         key_interval: SAM 2 runs on at least every N-th frame; optical flow fills in the rest.
         runtime: Backend, device and precision of the networks.
-        commercial: Whether to use only weights that allow paid work; those for `detail` do not.
 
     Raises:
         InputError: The frames are invalid.
@@ -59,14 +57,12 @@ class Session:
         detail: int = 256,
         key_interval: int = KEY_INTERVAL,
         runtime: Runtime = Runtime(),
-        commercial: bool = False,
     ) -> None:
         if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
             raise ArgumentError(
                 "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.open_frames(path)"
             )
-        self._runtime = replace(runtime, commercial=commercial or runtime.commercial)
-        self._frames, self._detail, self._key_interval = frames, 0 if self._runtime.commercial else detail, key_interval
+        self._frames, self._key_interval, self._runtime = frames, key_interval, runtime
         self._owns_results = results is None
         self.results = Results() if results is None else results
         if results is None:
@@ -322,9 +318,7 @@ class Session:
             frames = (TrackedFrame(position, np.zeros((1, 1), np.float32), is_key=False) for position in positions)
         painted = {self._positions[correction.frame] for correction in self.results.corrections if correction.mask}
         is_clear = False
-        for position in draw_tracked(
-            tracker.shot, self.results, prompt, frames, self._refiner, fixed, waiting | painted
-        ):
+        for position in draw_tracked(tracker.shot, self.results, prompt, frames, fixed, waiting | painted):
             is_clear = True
             yield position
         if not is_clear and len(self.results.steps) > 1:
@@ -344,10 +338,6 @@ class Session:
         self._work, self._done = None, 0
 
     # Frames
-
-    @cached_property
-    def _refiner(self) -> DetailRefiner:
-        return DetailRefiner(self._detail, self._runtime)
 
     @cached_property
     def _frame_shape(self) -> tuple[int, ...]:

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
 from isomer.masks import Mask, iou
-from isomer.media.labels import object_ids, resize_labels
+from isomer.media.labels import resize_labels
 from isomer.networks.detector import Detection
 from isomer.results import Results
 from isomer.tracking.geometry import box_around, coverage, draw_box, overlap
@@ -23,6 +23,8 @@ from isomer.tracking.wholes import Proposals
 
 Detect = Callable[[NDArray[np.uint8]], list[Detection]]
 
+_CENSUS = 48  # frames of a shot in which the areas of the objects are counted
+
 
 def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
     """Return the positions of the frames in which things are sought: the middles of equal parts of a shot."""
@@ -30,19 +32,24 @@ def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
     return [positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count)]
 
 
+def find_main_ids(results: Results, shot: range) -> list[int]:
+    """Return the IDs of the stream's main objects in a shot, the largest first; not those that come and go beside it."""
+    positions = sample_positions(shot, len(shot), _CENSUS)
+    areas = np.array([np.bincount(results.labels[n][_read_main_mask(results, n)], minlength=256) for n in positions])
+    areas[:, 0] = 0
+    total, is_steady = areas.sum(0), (areas > 0).mean(0) >= RULES.certainty
+    is_main = total > np.where(is_steady, RULES.bystander, RULES.peer) * total.max()
+    return [int(n) for n in np.argsort(-total, kind="stable") if is_main[n]]
+
+
 def list_stream_things(results: Results, positions: Sequence[int]) -> list[Thing]:
-    """Return the objects of some frames of the stream's results, the largest first; not those far smaller than that."""
-    sightings: dict[int, list[Sighting]] = {}
-    areas: dict[int, int] = {}
-    for position in positions:
-        labels, main = results.labels[position], _read_main_mask(results, position)
-        for object_id in object_ids(labels):
-            mask = labels == object_id
-            sighting = Sighting(position, Detection(box_around(mask), {UNKNOWN: 1}), support=coverage(main, mask))
-            sightings.setdefault(object_id, []).append(sighting)
-            areas[object_id] = areas.get(object_id, 0) + int(np.count_nonzero(mask))
-    ids = [n for n in sorted(areas, key=lambda n: -areas[n]) if areas[n] >= RULES.bystander * max(areas.values())]
-    return [Thing(sightings[object_id], object_id, is_detected=False) for object_id in ids]
+    """Return the stream's main objects in some frames of a shot, the largest first."""
+    things = []
+    for object_id in find_main_ids(results, results.shot_at(positions[0])):
+        boxes = {n: box_around(mask) for n in positions if (mask := results.labels[n] == object_id).any()}
+        sightings = [Sighting(n, Detection(box, {UNKNOWN: 1}), support=1) for n, box in boxes.items()]
+        things += [Thing(sightings, object_id, is_detected=False)] if sightings else []
+    return things
 
 
 def detect_in_frame(tracker: Tracker, position: int, detect: Detect, streamed: Results | None) -> list[Sighting]:
