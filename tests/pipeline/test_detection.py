@@ -54,7 +54,7 @@ class ColorTracker(Tracker):
         rough = self.segment(prompts[0]) if prompts[0].box else prompts[0].rough
         color = max(masks, key=lambda color: iou(masks[color], resize_map(rough, *masks[color].shape) > 0.5))
         for position in self.shot.positions:
-            yield TrackedFrame(position, find_colors(self.shot.image(position))[color].astype(np.float32), True)
+            yield TrackedFrame(position, find_colors(self.shot.image(position))[color].astype(np.float32))
 
 
 @pytest.fixture(autouse=True)

@@ -315,7 +315,7 @@ class Session:
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
-            frames = (TrackedFrame(position, np.zeros((1, 1), np.float32), is_key=False) for position in positions)
+            frames = (TrackedFrame(position, np.zeros((1, 1), np.float32)) for position in positions)
         painted = {self._positions[correction.frame] for correction in self.results.corrections if correction.mask}
         is_clear = False
         for position in draw_tracked(tracker.shot, self.results, prompt, frames, fixed, waiting | painted):

@@ -33,7 +33,7 @@ def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
 
 
 def find_main_ids(results: Results, shot: range) -> list[int]:
-    """Return the IDs of the stream's main objects in a shot, the largest first; not those that come and go beside it."""
+    """Return the IDs of the stream's main objects in a shot, the largest first; not small ones that come and go."""
     positions = sample_positions(shot, len(shot), _CENSUS)
     areas = np.array([np.bincount(results.labels[n][_read_main_mask(results, n)], minlength=256) for n in positions])
     areas[:, 0] = 0

@@ -42,7 +42,6 @@ class TrackedFrame(NamedTuple):
 
     position: int
     probability: Probability  # float32 [h, w] of any size; 0 where the object is not visible
-    is_key: bool
 
 
 class Tracker:
@@ -107,16 +106,16 @@ class Tracker:
 
         def find(trail: _Trail, position: int) -> TrackedFrame:
             if position not in references and is_blank(self.shot.image(position)):
-                return TrackedFrame(position, np.zeros(self.shot.map_shape(position), np.float32), is_key=True)
+                return TrackedFrame(position, np.zeros(self.shot.map_shape(position), np.float32))
             clicks = [prompt for prompt in earlier if prompt.position == position]
             logits = trail.advance(position, read_mask(position), clicks)
-            return TrackedFrame(position, to_probability(_SHARPNESS * logits), is_key=True)
+            return TrackedFrame(position, to_probability(_SHARPNESS * logits))
 
         def fill(trail: _Trail, before: TrackedFrame, after: TrackedFrame) -> Iterator[TrackedFrame]:
             """Yield the frames between two; where the flow fails, the middle one becomes a key frame."""
             maps = self.shot.interpolate(before.position, before.probability, after.position, after.probability)
             if maps is not None:
-                yield from (TrackedFrame(*frame, is_key=False) for frame in maps.items())
+                yield from (TrackedFrame(*frame) for frame in maps.items())
                 return
             further = trail.copy()
             middle = find(further, (before.position + after.position) // 2)
