@@ -18,7 +18,7 @@ from isomer import Segmenter, segment_video
 from isomer.batch import BatchOptions, Resources
 from isomer.cli._arguments import option_flag
 from isomer.cli.main import _COMMANDS, build_parser, main
-from isomer.errors import ArgumentError
+from isomer.errors import ArgumentError, InputError
 from isomer.flow import DISFlow, create_flow
 from isomer.formats import BATCH_MANIFEST
 from isomer.media import OUTPUT_FORMATS
@@ -41,6 +41,9 @@ REQUEST_OPTIONS = {
     "end",
     "fps",
     "crop",
+    "invert",
+    "behind",
+    "outline",
 }
 REQUEST_OPTIONS |= set(get_options(MaskAdjustments)) - {"threshold"}
 # The required arguments of each command, and the options that it does not have.
@@ -115,6 +118,10 @@ INVALID_VALUES = {
         "0.4,0.5@later": "a time must be seconds such as 3.2s or a frame index such as 80",
     },
     "drop": {"0": "object IDs must be 1 to 255"},
+    "outline": {
+        "whiet": "no such color (did you mean white?); use one such as white or #ff8800",
+        "white:0": "its width must be 1 to 200 pixels",
+    },
     "fit": {"fill": "must be cover, contain or stretch"},
     "max_pixels": {"0": "must be 1 or more; the default is 67108864"},
     "start": {"12.5": "a time must be seconds such as 3.2s or a frame index such as 80"},
@@ -158,6 +165,33 @@ def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command:
         assert action.default == option.default
     arguments = vars(parser.parse_args(required_arguments))
     assert {name: arguments[name] for name in actions} == {name: getattr(VideoOptions, name) for name in actions}
+
+
+@pytest.mark.parametrize("group", [VideoOptions, BatchOptions])
+@pytest.mark.parametrize(
+    "later", [("crop", "detail", "appearance", "names", "commercial"), ("appearance", "names", "commercial"), ()]
+)
+def test_options_by_position_have_the_order_of_each_release(group: type[VideoOptions], later: tuple[str, ...]) -> None:
+    order = (
+        "quality model size backend device flow max_step key_interval views smoothing passes precision edges crop "
+        "batch ahead detail appearance threshold fill_holes min_area grow shrink feather formats stride objects "
+        "keep drop background fit premultiplied audio max_pixels start end fps names commercial"
+    )
+    names = [name for name in order.split() + ["shard"] * (group is BatchOptions) if name not in later]
+    expected = group.from_dict({"batch": 3, "threshold": 0.3, "grow": 2, "stride": 5, "end": "2s", "shard": 500})
+    assert group(*(getattr(expected, name) for name in names)) == expected
+
+
+@pytest.mark.parametrize("layer", [{"invert": True}, {"outline": "white"}])
+def test_a_batch_from_before_the_layers_resumes_only_without_them(layer: dict[str, object], tmp_path: Path) -> None:
+    plain = BatchOptions(formats=["cutout"])
+    earlier = {
+        key: value for key, value in plain.output_settings().items() if key not in ("invert", "behind", "outline")
+    }
+    path = tmp_path / "manifest.json"
+    assert resume_options(plain, earlier, path, BATCH_MANIFEST) == plain
+    with pytest.raises(InputError, match="contains a batch without"):
+        resume_options(BatchOptions(formats=["cutout"], **layer), earlier, path, BATCH_MANIFEST)
 
 
 def test_demo_has_high_limits_and_prints_them() -> None:

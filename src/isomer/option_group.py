@@ -8,6 +8,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
+from functools import wraps
 from numbers import Integral, Real
 from typing import Any, TypeVar
 
@@ -129,6 +130,32 @@ class OptionGroup:
 def get_options(group: type[OptionGroup]) -> dict[str, Option]:
     """Return the declared options of a group by name."""
     return {item.name: item.metadata["option"] for item in fields(group) if "option" in item.metadata}
+
+
+def accept_earlier_orders(group: type[_Group]) -> type[_Group]:
+    """Let a group take its options by position also in the orders of the releases before `crop` and `appearance`.
+
+    Both were inserted before older options. The type of the value in their place tells the order of a call.
+    """
+    initialize: Callable[..., None] = group.__init__
+    names = [item.name for item in fields(group) if not item.kw_only]
+    crop, appearance = names.index("crop"), names.index("appearance")
+
+    @wraps(initialize)
+    def initialize_in_any_order(self: _Group, *values: object, **named: object) -> None:
+        later: tuple[str, ...] = ()
+        if len(values) > crop and isinstance(values[crop], Integral):  # batch
+            later = ("crop", "detail", "appearance", "names", "commercial")
+        elif len(values) > appearance and isinstance(values[appearance], float):  # threshold
+            later = ("appearance", "names", "commercial")
+        earlier = [name for name in names if name not in later]
+        if later and len(values) <= len(earlier):
+            initialize(self, **dict(zip(earlier, values, strict=False)), **named)
+        else:
+            initialize(self, *values, **named)
+
+    group.__init__ = initialize_in_any_order  # type: ignore[assignment]
+    return group
 
 
 def document_options(group: type[OptionGroup]) -> Callable[[T], T]:

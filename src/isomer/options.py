@@ -7,14 +7,15 @@ the server and a batch offer the same ones. An option that is None by default ha
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import KW_ONLY, dataclass, fields, replace
 from fractions import Fraction
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from isomer.colors import parse_outline
 from isomer.errors import ArgumentError
 from isomer.object_selector import list_names, parse_selector, parse_time
-from isomer.option_group import OptionGroup, get_options, option
+from isomer.option_group import OptionGroup, accept_earlier_orders, get_options, option
 
 if TYPE_CHECKING:
     from isomer.masks import Window
@@ -110,6 +111,7 @@ def _preset_text(name: str) -> str:
     return f"{default}; {', '.join(others)}" if others else str(default)
 
 
+@accept_earlier_orders
 @dataclass(frozen=True)
 class SegmenterOptions(OptionGroup):
     """Options of `isomer.Segmenter`: how frames become probability maps."""
@@ -284,6 +286,7 @@ class MaskAdjustments(OptionGroup):
     )
 
 
+@accept_earlier_orders
 @dataclass(frozen=True)
 class VideoOptions(MaskAdjustments, SegmenterOptions):
     """Options of `isomer.segment_video`: how a video becomes output files."""
@@ -305,7 +308,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     )
     background: str | Path = option(  # noqa: RUF009
         "#00ff00",
-        "background of composites: a color, an image, a video, blur[:RADIUS] or transparent",
+        "a color, an image, a video, blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
         metavar="B",
     )
     fit: str = option(
@@ -326,6 +329,18 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
     names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
     commercial: bool = option(False, "use only weights that allow paid work; downloads a detector")
+    _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
+    invert: bool = option(False, "keep the surroundings in place of the object")
+    behind: str | Path | None = option(  # noqa: RUF009
+        None, "put an image or a video with alpha, such as a title, behind the object", kind=str, metavar="FILE"
+    )
+    outline: str | None = option(
+        None,
+        "draw the rim of a sticker, such as white or white:12; the width is in pixels",
+        kind=str,
+        metavar="COLOR[:WIDTH]",
+        parse=parse_outline,
+    )
 
     def __post_init__(self) -> None:
         super().__post_init__()

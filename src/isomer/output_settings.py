@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, TypeVar
 
+from isomer.errors import InputError
 from isomer.formats import StoredFormat, made_later
 from isomer.option_group import OptionGroup, get_options
 from isomer.options import SegmenterOptions, VideoOptions
@@ -23,6 +24,7 @@ _EARLIER_DEFAULTS: dict[str, object] = {
     "audio": False,
 }
 """Defaults of earlier versions that differ from today's, also for options that they did not have."""
+_LATER_OPTIONS = ("invert", "behind", "outline")  # without which all outputs were written whose file lacks them
 _EARLIER_KEY_INTERVAL = 6  # of all qualities but `best`
 _EARLIER_BEST: list[dict[str, object]] = [
     {"size": 512},
@@ -56,6 +58,9 @@ def resume_options(
     names = get_options(type(options))
     if settings.keys() - {_KEYS.get(name, name) for name in names} - {*other_keys, stored_format.key}:
         raise made_later(path)
+    for name in _LATER_OPTIONS:
+        if name not in settings and (given := getattr(options, name)):
+            raise InputError(f"{path.parent}: contains a batch without {name}={given}; use another folder")
     earlier: dict[str, Any] = {}
     for name, default in _EARLIER_DEFAULTS.items():
         is_given = getattr(options, name) != names[name].default

@@ -16,7 +16,14 @@ def test_the_help_of_segment_fits_a_screen(capsys: pytest.CaptureFixture[str], m
         main(["segment", "--help"])
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) <= 24
+    assert any(line.startswith("  --edges") for line in lines)
     assert max(map(len, lines)) <= 80
+
+
+def test_segment_is_the_first_command(capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit, match="0"):
+        main(["--help"])
+    assert capsys.readouterr().out.partition("  COMMAND\n")[2].split()[0] == "segment"
 
 
 def test_help_all_lists_every_option(capsys: pytest.CaptureFixture[str]) -> None:

@@ -56,7 +56,6 @@ def test_the_output_has_the_name_and_the_format_that_are_given(words: str, outpu
         ("segment clip.mp4 out.mp4", "to name the output: -o out.mp4"),
         ("segment clip.mp4 clip.mp4 clip.mp4", "for several, isomer batch VIDEO ... -o FOLDER"),
         ("segment .", "use isomer batch . -o FOLDER"),
-        ("clip.mp4 --format matte", "use --format cutout --edges matte"),
         ("CLIP.mov", "CLIP.mov: no such file or folder (did you mean clip.mp4?)"),
         ("clip", "clip: no such command (did you mean clip.mp4?)"),
         ("clip.mp4 --background Clip.mp", "no such color or file (did you mean clip.mp4?)"),

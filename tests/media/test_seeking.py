@@ -13,6 +13,8 @@ import cv2
 import numpy as np
 import pytest
 from encoded_videos import encode, moving_images
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 from isomer.media import DamagedVideoWarning, Frame, open_frames
 from isomer.media.frame import read_frames, seek_frames
@@ -65,6 +67,23 @@ def test_seeking_gives_the_same_frames(name: str, tmp_path: Path, monkeypatch: p
     monkeypatch.setattr(VideoSource, "_decode_packet", lambda *args: decoded.append(None) or decode(*args))
     assert describe(read_frames(source, 85)) == describe(frames[85:])
     assert len(decoded) < 25 or name in OTHERS
+
+
+@settings(max_examples=40)
+@given(st.lists(st.integers(8, 90), min_size=8, max_size=14), st.sampled_from([".mkv", ".mov"]))
+def test_the_time_of_a_frame_starts_with_that_frame_at_any_rate(
+    tmp_path_factory: pytest.TempPathFactory, milliseconds: list[int], suffix: str
+) -> None:
+    times = (np.cumsum([0, *milliseconds]) / 1000).tolist()
+    path = tmp_path_factory.mktemp("variable") / f"clip{suffix}"
+    container = {"video_track_timescale": "600"} if suffix == ".mov" else {}  # that of phones
+    encode(path, moving_images(len(times), 32, 16), times=times, container=container, **X264)
+    with av.open(str(path)) as file:
+        stated = [frame.time for frame in file.decode(video=0)]  # as ffprobe and players show them
+    source = open_frames(path)
+    for index, time in enumerate(stated[:-2]):
+        excerpt = SampledFrames(source, start=f"{time - stated[0]:.3f}s", end=f"{stated[index + 2] - stated[0]:.3f}s")
+        assert [frame.index for frame in excerpt] == [index, index + 1]
 
 
 def test_a_source_that_met_damage_keeps_the_indices_of_reading_from_the_start(tmp_path: Path) -> None:

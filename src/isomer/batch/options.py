@@ -9,9 +9,9 @@ from isomer.batch.inputs import Video
 from isomer.batch.shards import MIN_SHARD
 from isomer.errors import ArgumentError, suggestion
 from isomer.media import OUTPUT_FORMATS
-from isomer.media.writing.background import open_background
-from isomer.media.writing.formats import check_background
-from isomer.option_group import OptionGroup, option
+from isomer.media.writing.formats import check_layers
+from isomer.media.writing.rendering import RenderOptions
+from isomer.option_group import OptionGroup, accept_earlier_orders, option
 from isomer.options import VideoOptions
 from isomer.output_settings import output_settings
 
@@ -19,6 +19,7 @@ from isomer.output_settings import output_settings
 _NOT_IN_OUTPUTS = ("quality", "backend", "device", "batch", "ahead", "max_pixels", "shard")
 
 
+@accept_earlier_orders
 @dataclass(frozen=True)
 class BatchOptions(VideoOptions):
     """Options of a batch: those of `isomer.segment_video`, and how long videos are split.
@@ -39,8 +40,7 @@ class BatchOptions(VideoOptions):
             if name not in OUTPUT_FORMATS:
                 hint = suggestion(name, OUTPUT_FORMATS)
                 raise ArgumentError("formats", name, f"no such format{hint}; use {', '.join(OUTPUT_FORMATS)}")
-        background = open_background(self.background, self.fit, max_pixels=self.max_pixels)
-        check_background(background, [OUTPUT_FORMATS[name] for name in self.formats])
+        check_layers(RenderOptions.from_options(self), [OUTPUT_FORMATS[name] for name in self.formats])
         if 0 < self.shard < MIN_SHARD:
             raise ArgumentError("shard", self.shard, f"must be {MIN_SHARD} or more; 0 splits no video")
 

@@ -28,7 +28,7 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
     "Object": ("crop", "threshold", "objects", "names", "keep", "drop", "commercial"),
     "Edges and background": (
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),
-        *("background", "fit", "premultiplied"),
+        *("background", "fit", "invert", "behind", "outline", "premultiplied"),
     ),
     "Speed and quality": (
         *("quality", "model", "size", "detail", "appearance", "key_interval"),
@@ -40,11 +40,10 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
 
 _LIMITS = "Limits"  # title of the limits of a server in the help
 
-_MAIN_OPTIONS = {"formats", "start", "end", "keep", "commercial", "background", "quality"}
+_MAIN_OPTIONS = {"formats", "start", "end", "keep", "commercial", "edges", "background", "invert", "quality"}
 """Options of a video in the short help; --help-all has the others too."""
 
 _TEXTS = {
-    "formats": "what to write: overlay, masks, cutout, ... (listed below); alias --output",
     "drop": "remove these objects; values as for --keep",
     "audio": "write videos without audio",
 }
@@ -189,8 +188,6 @@ def _explain_format(text: str) -> str:
     """Return what to do with a word that is no output format but means something else."""
     from isomer.media.detection import VIDEO_SUFFIXES
 
-    if text == "matte":
-        return "matte is a kind of edges; use --format cutout --edges matte"
     if Path(text).exists():
         return f"{text} is a file, not a format; put the input first, name the output by -o"
     if f".{text.lower()}" in VIDEO_SUFFIXES and text != "gif":

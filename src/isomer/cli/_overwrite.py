@@ -10,9 +10,12 @@ from pathlib import Path
 from isomer.errors import InputError, printable
 
 
-def add_overwrite_argument(parser: argparse.ArgumentParser | argparse._ArgumentGroup) -> None:
-    """Add --overwrite, for `confirm_overwrite`."""
-    parser.add_argument("--overwrite", action="store_true", help="replace existing files")
+def add_overwrite_argument(
+    parser: argparse.ArgumentParser | argparse._ArgumentGroup, is_advanced: bool = False
+) -> None:
+    """Add --overwrite, for `confirm_overwrite`; if it `is_advanced`, only --help-all lists it."""
+    action = parser.add_argument("--overwrite", action="store_true", help="replace existing files")
+    action.is_advanced = is_advanced  # type: ignore[attr-defined]
 
 
 def confirm_overwrite(arguments: argparse.Namespace, *outputs: Path | None, formats: Sequence[str] = ()) -> None:

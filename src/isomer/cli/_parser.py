@@ -10,9 +10,9 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any, NoReturn
 
+from isomer.addresses import hide_credentials, refuse_address
 from isomer.cli._aliases import modernize
 from isomer.errors import InputError, printable
-from isomer.files import local_path
 
 _COMMON_FLAGS = {"--quiet", "--verbose", "--json", "--help"}  # flags of every command, which its short help leaves out
 
@@ -32,7 +32,7 @@ class Parser(argparse.ArgumentParser):
         message = re.sub(r"^argument (\S+): ", r"\1: ", message)
         if message == "--background: expected one argument":  # the shell takes #ff8800 for a comment
             message += '; put a color in quotes, such as "#ff8800"'
-        self.exit(2, f"isomer: {printable(message)}; see {self.prog} --help\n")
+        self.exit(2, f"isomer: {printable(hide_credentials(message))}; see {self.prog} --help\n")
 
 
 class HelpFormatter(argparse.RawDescriptionHelpFormatter):
@@ -120,7 +120,7 @@ class _PrintHelp(argparse.Action):
 
 def _parse_path(text: str) -> Path:
     try:
-        return local_path(text)
+        return refuse_address(text)
     except InputError as error:
         raise argparse.ArgumentTypeError(str(error)) from None
 
@@ -137,7 +137,9 @@ def _separate_lists(words: Sequence[str], flags: Collection[str]) -> list[str]:
     for index, word in enumerate(words):
         if word == "--":
             return [*inputs, *rest, *words[index:]]
-        if word.startswith("-"):
+        if word == "-" and flag in flags and rest[-1] != flag:
+            inputs.append(word)
+        elif word.startswith("-"):
             flag = word
             rest.append(word)
         elif flag not in flags:
@@ -152,4 +154,6 @@ def _separate_lists(words: Sequence[str], flags: Collection[str]) -> list[str]:
 def _protect_names(words: list[str]) -> list[str]:
     """Put `./` before names behind `--` that begin with a dash: the second pass would read them as options."""
     end = words.index("--") if "--" in words else len(words)
-    return words[:end] + [f"./{word}" if word.startswith("-") and word != "--" else word for word in words[end:]]
+    return words[:end] + [
+        f"./{word}" if word.startswith("-") and word not in ("-", "--") else word for word in words[end:]
+    ]

@@ -16,7 +16,9 @@ from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.option_group import get_options
 from isomer.options import MaskAdjustments, VideoOptions
 
-_VIDEO_OPTIONS = ("background", "fit", "premultiplied", "audio", "max_pixels", "fps")
+_VIDEO_OPTIONS = ("background", "fit", "premultiplied", "audio", "max_pixels", "fps", "invert", "behind", "outline")
+
+PIPES = ("out",)
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -49,6 +51,8 @@ def run(arguments: argparse.Namespace) -> int:
     if out is not None and is_project(out):
         if arguments.formats or arguments.video is None:
             raise InputError(f"{out}: a project file needs --video and no --format")
+        if arguments.invert:
+            raise InputError(f"{out}: a project file keeps the object; use --invert with isomer segment")
         options = VideoOptions(threshold=arguments.threshold, fps=arguments.fps, max_pixels=arguments.max_pixels)
         count = create_project_from_masks(arguments.input, arguments.video, out, options, arguments.fps)
         print_result(arguments, f"{count} frames: wrote {out}")

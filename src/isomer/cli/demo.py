@@ -10,12 +10,14 @@ import argparse
 import logging
 import os
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 from isomer.cli._arguments import add_options, add_server_options, parse_options
 from isomer.errors import InputError
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits, ServerOptions
+from isomer.serve.ports import DEMO_PORT, choose_port
 
 _WEEK = 604_800
 _STORAGE_MIB = 100 * 1024
@@ -23,7 +25,7 @@ _STORAGE_MIB = 100 * 1024
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    add_options(parser, ServerOptions, only=("port",), defaults={"port": 0})
+    add_options(parser, ServerOptions, only=("port",), defaults={"port": DEMO_PORT})
     parser.add_argument("--no-browser", action="store_true", help="print the address only")
     parser.add_argument(
         "--data", type=Path, metavar="FOLDER", help="folder for videos and corrections (default: your data folder)"
@@ -46,6 +48,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.serve.server import serve
 
     server, limits = parse_options(ServerOptions, arguments), parse_options(Limits, arguments)
+    server = replace(server, port=choose_port(server.port, DEMO_PORT))
     options = parse_options(VideoOptions, arguments)
     if not arguments.verbose:  # the page shows what happens; a log of requests is for servers
         logging.getLogger("isomer.serve").setLevel(logging.WARNING)

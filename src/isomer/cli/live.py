@@ -1,17 +1,29 @@
 """Segment a camera or a stream in real time.
 
-It drops frames rather than fall behind, and prints frames per second and latency at the end. With --show it opens a
-window, with -o it writes files.
+It drops frames rather than fall behind, and prints frames per second and latency at the end. With --show it shows
+the picture on a local page, which OBS takes as a browser source; with -o it writes files.
 """
 
 from __future__ import annotations
 
 import argparse
+from contextlib import ExitStack, closing, suppress
+from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from isomer.cli._arguments import Bounded, add_options, help_group, parse_options, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
+from isomer.errors import InputError
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.serve.options import ServerOptions
+from isomer.serve.ports import LIVE_PORT, choose_port
+
+if TYPE_CHECKING:
+    from isomer.media.reading.live import LiveSource
+    from isomer.serve.live_page import LivePage
+
+PIPES = ("source", "out")
 
 # Options that would let a result wait for later frames.
 _WAITING_OPTIONS = "max_step", "key_interval", "smoothing", "passes", "batch", "ahead"
@@ -20,9 +32,13 @@ _WAITING_OPTIONS = "max_step", "key_interval", "smoothing", "passes", "batch", "
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     output = help_group(parser, "Output")
-    output.add_argument("source", metavar="SOURCE", help="camera number such as 0, URL, or video file")
+    output.add_argument(
+        "source", metavar="SOURCE", help="camera number such as 0, URL, video file, or - for standard input"
+    )
     output.add_argument("-o", dest="out", type=Path, metavar="PATH", help="output file or folder (default: none)")
-    output.add_argument("--show", action="store_true", help="show the overlay in a window, Esc quits")
+    output.add_argument("--show", action="store_true", help="show the picture on a local page, with alpha")
+    add_options(parser, ServerOptions, title="Output", only=("port",), defaults={"port": LIVE_PORT})
+    output.add_argument("--no-browser", action="store_true", help="with --show, print the address only")
     output.add_argument(
         "--seconds",
         type=float,
@@ -42,25 +58,28 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Segment until the source ends, the time is over or the user quits; print the latency."""
-    from contextlib import ExitStack, closing, suppress
-
     import numpy as np
 
-    from isomer.errors import InputError
     from isomer.media import RenderOptions, find_format, open_outputs, output_paths
-    from isomer.media.reading.live import OverlayWindow, open_live
+    from isomer.media.reading.live import open_live
+    from isomer.media.reading.pipe import open_pipe
     from isomer.pipeline import Segmenter
+    from isomer.pipeline.outputs import choose_formats
 
     options = parse_options(VideoOptions, arguments)
-    confirm_overwrite(arguments, arguments.out, formats=options.formats)
-    source = open_live(arguments.source, arguments.seconds, options.max_pixels, options.start, options.end, options.fps)
-    kinds = [find_format(kind) for kind in dict.fromkeys(options.formats)] if arguments.out else []
-    paths = output_paths(source, arguments.out, kinds) if arguments.out else ()
-    look = RenderOptions.from_options(options, source)
+    names = choose_formats(options.formats, arguments.out, options.background, options.behind, options.outline)
+    confirm_overwrite(arguments, arguments.out, formats=names)
+    formats = [find_format(name) for name in dict.fromkeys(names)]
     latencies = []
     with ExitStack() as stack:
-        writers = stack.enter_context(open_outputs(zip(kinds, paths, strict=True), source, look))
-        window = stack.enter_context(closing(OverlayWindow(look))) if arguments.show else None
+        stack.enter_context(open_pipe(arguments.source))
+        source = open_live(
+            arguments.source, arguments.seconds, options.max_pixels, options.start, options.end, options.fps
+        )
+        paths = output_paths(source, arguments.out, formats) if arguments.out else ()
+        outputs = open_outputs(zip(formats, paths, strict=False), source, RenderOptions.from_options(options, source))
+        writers = stack.enter_context(outputs) if paths else []
+        page = stack.enter_context(closing(_open_page(arguments, options, source))) if arguments.show else None
         segmenter = Segmenter(**options.as_dict(SegmenterOptions))
         segmenter.warm_up(*source.size)
         results = segmenter.live(source, options.threshold if options.objects else None)
@@ -69,12 +88,11 @@ def run(arguments: argparse.Namespace) -> int:
             for result in results:
                 for writer in writers:
                     writer.write(result)
-                is_open = window is None or window.show(result)
+                if page:
+                    page.show(result)
                 latencies.append(source.age(result))
-                if not is_open:
-                    break
         if not latencies:
-            raise InputError(f"{arguments.source}: no frames; check the source")
+            raise InputError(f"{source.path}: no frames; check the source")
         seconds = result.time
     median, p95 = np.percentile(latencies, (50, 95)) * 1000
     print_result(
@@ -84,3 +102,24 @@ def run(arguments: argparse.Namespace) -> int:
         + (f"; wrote {', '.join(map(str, paths))}" if paths else ""),
     )
     return 0
+
+
+def _open_page(arguments: argparse.Namespace, options: VideoOptions, source: LiveSource) -> LivePage:
+    """Open the page, which shows the first format that was asked for, or else the cutout or composite."""
+    from isomer.media import RenderOptions, find_format
+    from isomer.media.writing.formats import check_layers
+    from isomer.pipeline.outputs import choose_formats
+    from isomer.serve.live_page import LivePage
+
+    names = choose_formats(options.formats, None, options.background, options.behind, options.outline)
+    if names is VideoOptions.formats or options.background == "transparent":
+        names, options = ["cutout"], replace(options, background=VideoOptions.background)
+    output_format = find_format(names[0])
+    render_options = RenderOptions.from_options(options, source)  # its own, because videos in it only move forward
+    if not arguments.out:
+        check_layers(render_options, [output_format])
+    page = LivePage(choose_port(parse_options(ServerOptions, arguments).port, LIVE_PORT), output_format, render_options)
+    print(f"showing on {page.url} (Ctrl-C stops)", flush=True)
+    if not arguments.no_browser:
+        page.open_browser()
+    return page

@@ -14,13 +14,14 @@ import signal
 import sys
 import warnings
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import nullcontext, redirect_stdout, suppress
 from importlib import import_module
 from itertools import takewhile
 from pathlib import Path
 from typing import NoReturn
 
 import isomer.cli
+from isomer.addresses import hide_credentials
 from isomer.cli._arguments import find_option_with_value, help_group, option_flag, spell_options
 from isomer.cli._parser import CommandParser, HelpFormatter, Parser, format_commands
 from isomer.cli._signals import TerminationHandler
@@ -28,11 +29,16 @@ from isomer.errors import ArgumentError, ArgumentWarning, InputError, brief, pri
 from isomer.files import suggest_file
 from isomer.process_settings import let_idle_threads_sleep, return_large_blocks
 
-_COMMANDS = [
-    module.name
-    for module in pkgutil.iter_modules(isomer.cli.__path__)
-    if module.name != "main" and not module.name.startswith("_")
-]
+_COMMANDS = sorted(
+    (
+        module.name
+        for module in pkgutil.iter_modules(isomer.cli.__path__)
+        if module.name != "main" and not module.name.startswith("_")
+    ),
+    key=lambda name: name != "segment",
+)
+_OUTPUTS = ("out", "old_out", "output", "sheet", "json", "plot", "save")
+"""Names of the arguments of all commands that are written to."""
 _MAX_NAME_WORDS = 20
 """Words of a name with blanks that a message may recognize."""
 _MIN_ADDRESS_SPACE = 2**31
@@ -43,7 +49,8 @@ def build_parser(only: str | None = None) -> argparse.ArgumentParser:
     """Return the parser with all commands.
 
     The docstring of a command's module is its help. Its functions `add_arguments` and `run` do the rest; `NEEDS`, if
-    it has that, is the extra that it needs and its packages, see `isomer.errors.require`.
+    it has that, is the extra that it needs and its packages, see `isomer.errors.require`. `PIPES` names the
+    arguments that may be pipes.
 
     Args:
         only: Command whose arguments are added, because some need slow imports; None for all commands.
@@ -98,7 +105,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         arguments = _parse(name, words)
         if arguments.quiet or arguments.verbose:
             log.setLevel(logging.WARNING if arguments.quiet else logging.DEBUG)
-        with termination:
+        is_piped = _check_pipes(name, arguments)
+        with termination, redirect_stdout(sys.stderr) if is_piped else nullcontext():
             code = int(arguments.run(arguments))
             print(end="", flush=True)
             return code
@@ -146,13 +154,13 @@ def console() -> NoReturn:
 
 def add_command(words: Sequence[str]) -> Sequence[str]:
     """Return a command line with its command: that of a file alone, or of options before it, is `segment`."""
-    first = next((word for word in words if not word.startswith("-")), "")
+    first = next((word for word in words if word == "-" or not word.startswith("-")), "")
     path = Path(first)
     if first in ("help", "version") and first == words[0] and not path.exists():
         return [*words[1:], f"--{first}"]
     if first in {"", *_COMMANDS}:
         return words
-    is_file = bool(path.suffix) or len(path.parts) > 1 or path.exists()
+    is_file = first == "-" or bool(path.suffix) or len(path.parts) > 1 or path.exists()
     begins_with_option = first != words[0] and {*_COMMANDS}.isdisjoint(words)
     return ["segment", *words] if is_file or begins_with_option else words
 
@@ -184,6 +192,22 @@ def _parse(name: str, words: Sequence[str]) -> argparse.Namespace:
             arguments.parser.error("--crop: write X,Y,W,H without blanks, such as 10,10,320,240")
         arguments.parser.error(_explain_unknown(name, unknown, arguments))
     return arguments
+
+
+def _check_pipes(name: str, arguments: argparse.Namespace) -> bool:
+    """Refuse pipes that a command would take for files; return whether its output is standard output."""
+    allowed = getattr(import_module(f"isomer.cli.{name}"), "PIPES", ())
+    is_piped = False
+    for key, path in vars(arguments).items():
+        is_output = key in _OUTPUTS and isinstance(path, Path)
+        if not (path == Path("-") or (is_output and os.path.exists(path))):  # noqa: PTH110 (it never raises)
+            continue
+        from isomer.media.writing.pipe import is_output_pipe, is_standard_output  # slow, and rarely needed
+
+        if is_output_pipe(path) and key not in allowed:
+            raise InputError(f"{path}: isomer {name} takes no pipe here; name a file or a folder")
+        is_piped |= is_output and is_standard_output(path)
+    return is_piped
 
 
 def _find_unquoted(words: Sequence[str]) -> str | None:
@@ -229,7 +253,7 @@ def _is_image(path: Path) -> bool:
 def _fail(message: str) -> int:
     """Print an error, with the traceback if messages are verbose, and return the exit code."""
     logging.getLogger("isomer").debug("", exc_info=True)
-    print(f"isomer: {printable(message)}", file=sys.stderr)
+    print(f"isomer: {printable(hide_credentials(message))}", file=sys.stderr)
     return 2
 
 
@@ -262,13 +286,13 @@ def _warn_of_opencv() -> None:
 
 class _LogFormatter(logging.Formatter):
     def format(self, record: logging.LogRecord) -> str:
-        return f"isomer: {printable(super().format(record), keep_lines=True)}"
+        return f"isomer: {printable(hide_credentials(super().format(record)), keep_lines=True)}"
 
 
 def _format_warning(message: Warning | str, *_: object, **__: object) -> str:
     if isinstance(message, ArgumentWarning):
         message = f"{option_flag(message.argument)}: {message.problem}"
-    return f"isomer: warning: {printable(spell_options(str(message)))}\n"
+    return f"isomer: warning: {printable(spell_options(hide_credentials(str(message))))}\n"
 
 
 if __name__ == "__main__":

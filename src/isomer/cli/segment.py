@@ -7,6 +7,8 @@ format: -o out.webm writes a cutout. `isomer batch` segments several videos.
 from __future__ import annotations
 
 import argparse
+import logging
+import shlex
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -20,7 +22,10 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
+from isomer.errors import InputError
 from isomer.options import VideoOptions
+
+PIPES = ("input", "out")
 
 _FEW_FRAMES = 100  # in an excerpt, or before it, whose limits may have been meant in seconds
 
@@ -28,15 +33,17 @@ _FEW_FRAMES = 100  # in an excerpt, or before it, whose limits may have been mea
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     output = help_group(parser, "Output")
-    output.add_argument("input", type=Path, metavar="INPUT", help="video file, image folder or project file")
     output.add_argument(
-        "-o", dest="out", type=Path, metavar="PATH", help="output file or folder (default: next to the input)"
+        "input", type=Path, metavar="INPUT", help="video file, image folder, project file, or - for a pipe"
+    )
+    output.add_argument(
+        "-o", dest="out", type=Path, metavar="PATH", help="output file, folder, or - (default: next to the input)"
     )
     add_options(parser, VideoOptions)
     help_group(parser, "Object").add_argument(
         "--at", metavar="X,Y@T", help="segment the object at this point, such as 0.42,0.55@3.2s"
     )
-    add_overwrite_argument(output)
+    add_overwrite_argument(output, is_advanced=True)
     add_json_argument(output)
 
 
@@ -46,9 +53,12 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.pipeline import segment_video
     from isomer.pipeline.outputs import choose_formats
 
-    arguments.formats = choose_formats(arguments.formats, arguments.out, arguments.background)
+    arguments.formats = choose_formats(
+        arguments.formats, arguments.out, arguments.background, arguments.behind, arguments.outline
+    )
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, formats=options.formats)
+    _mention_project(arguments.input)
     summary = segment_video(
         arguments.input, arguments.out, **options.as_dict(VideoOptions), at=arguments.at, progress=not arguments.quiet
     )
@@ -69,8 +79,26 @@ def run(arguments: argparse.Namespace) -> int:
     return 0
 
 
+def _mention_project(video: Path) -> None:
+    """Warn if the project beside a video has corrections, which a run on the video itself does not use."""
+    from isomer.results.project import SUFFIX, read_project
+
+    video = video if video.name not in ("", "..") else video.resolve()
+    path = video.parent / ((video.name if video.is_dir() else video.stem) + SUFFIX)
+    try:
+        project = read_project(path)
+    except InputError:  # there is none, or it is of no use
+        return
+    stated = path.parent / project.video
+    is_of_another_video = stated.exists() and stated.resolve() != video.resolve()
+    if (count := len(project.corrections)) and not is_of_another_video:
+        text = f"{path}: has {count} correction{'s' * (count != 1)}, which this run does not use"
+        logging.getLogger("isomer").warning("%s; for the corrected masks: isomer %s", text, shlex.quote(str(path)))
+
+
 def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Print what helps most against wrong masks, of the options that this run allows and has not used."""
+    from isomer.media.reading.pipe import is_input_pipe
     from isomer.results.project import is_project
 
     if is_project(arguments.input):
@@ -78,5 +106,5 @@ def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> Non
     elif not (arguments.at or options.uses_detector):
         if options.quality != "best" and options.passes is None:
             print_next_step(arguments, "parts missing? add --quality best, which takes several times as long")
-        if not options.needs_tracking:
+        if not (options.needs_tracking or is_input_pipe(arguments.input)):
             print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)

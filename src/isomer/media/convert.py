@@ -68,6 +68,9 @@ def convert_masks(
     audio: bool = VideoOptions.audio,
     max_pixels: int = VideoOptions.max_pixels,
     threshold: float | None = None,
+    invert: bool = VideoOptions.invert,
+    behind: str | Path | None = VideoOptions.behind,
+    outline: str | None = VideoOptions.outline,
 ) -> ConversionSummary:
     """Write masks in other formats.
 
@@ -87,6 +90,9 @@ def convert_masks(
         audio: Whether videos get the audio of `video`.
         max_pixels: Maximum number of pixels per frame of the masks, the video and the background.
         threshold: Deprecated form of the threshold in `adjustments`.
+        invert: Whether the surroundings take the place of the object.
+        behind: Image or video with alpha that lies behind the object.
+        outline: Rim around the object, `COLOR` or `COLOR:WIDTH`.
 
     Raises:
         InputError: An input, an output or an option is invalid; nothing is written.
@@ -106,6 +112,9 @@ def convert_masks(
         audio=audio,
         max_pixels=max_pixels,
         fps=None if fps is None else str(fps),
+        invert=invert,
+        behind=behind,
+        outline=outline,
     )
     rate = None if fps is None else parse_fps(str(fps))
     names = list(dict.fromkeys(formats)) or [_find_default_format(output)]

@@ -126,17 +126,26 @@ def write_outputs(
         return write_frames(segmented_frames, writers)
 
 
-def choose_formats(formats: Sequence[str], output: str | Path | None, background: str | Path) -> Sequence[str]:
-    """Return the output formats: if none is given, one with the suffix of the output that shows a given background."""
+def choose_formats(
+    formats: Sequence[str],
+    output: str | Path | None,
+    background: str | Path,
+    behind: str | Path | None = None,
+    outline: str | None = None,
+) -> Sequence[str]:
+    """Return the output formats: if none is given, one with the suffix of the output that shows the given layers."""
     if formats is not VideoOptions.formats:
         return formats
-    has_background = background != VideoOptions.background
-    if has_background:
-        formats = ["composite"]
+    has_background = background != VideoOptions.background or behind is not None
+    has_layers = has_background or outline is not None
+    if has_layers:
+        formats = ["composite" if has_background else "cutout"]
     if output is None or not (suffix := Path(output).suffix.lower()) or Path(output).is_dir():
         return formats
+    if (has_background and suffix == ".mov") or (has_layers and suffix == ".mkv"):  # which hold H.264 too
+        return ["composite"]
     names = [name for name, form in OUTPUT_FORMATS.items() if Path(form.suffix).suffix == suffix]
-    names.sort(key=lambda name: has_background and not OUTPUT_FORMATS[name].shows_background)
+    names.sort(key=lambda name: has_layers and not OUTPUT_FORMATS[name].shows_layers)
     return names[:1] or formats
 
 

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 from isomer.errors import ArgumentError
 from isomer.flow import FlowEstimator
 from isomer.media import FrameSource, find_format, open_frames, output_paths
+from isomer.media.reading.pipe import open_pipe
 from isomer.media.reading.sampling import resolve_timecode, select_frames
 from isomer.media.writing.formats import warn_unused_options
 from isomer.object_selector import format_point, to_fractions
@@ -90,6 +91,9 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     fps: str | float | None = VideoOptions.fps,
     names: bool = VideoOptions.names,
     commercial: bool = VideoOptions.commercial,
+    invert: bool = VideoOptions.invert,
+    behind: str | Path | None = VideoOptions.behind,
+    outline: str | None = VideoOptions.outline,
     at: Location | None = None,
     progress: bool = False,
 ) -> Summary:
@@ -97,8 +101,9 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
 
     Args:
         video: Video file, folder of images or project file. A project file has results, so the network does not run.
+            `-` is standard input; a named pipe works too.
         output: File or folder to write; by default next to the video. Several formats need a folder. Without `formats`,
-            its suffix and `background` choose the format.
+            its suffix, `background`, `behind` and `outline` choose the format. `-` is standard output.
         options: see `isomer.options.VideoOptions`, a keyword each.
         at: Point on the object with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`, to segment this object
             instead of the main one. Whole numbers are pixels and a frame index; others are fractions and seconds.
@@ -106,8 +111,9 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
 
     Raises:
         InputError: The video, the output or an option is invalid; no output is written.
+        BrokenPipeError: The output is a pipe, and its reader has left.
     """
-    started, formats = time.perf_counter(), choose_formats(formats, output, background)
+    started, formats = time.perf_counter(), choose_formats(formats, output, background, behind, outline)
     keep, drop = (list(map(format_point, texts)) if isinstance(texts, list) else texts for texts in (keep, drop))
     options = VideoOptions.from_dict(locals())
     if not isinstance(video, (str, Path)):
@@ -125,6 +131,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             opened = stack.enter_context(open_project(video, options, image16=image16, progress=progress))
             frames, results, options = opened.frames, opened.results, opened.project.completed(options)
         else:
+            stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_results))
             source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
             frames = select_frames(source, stride, start, end)

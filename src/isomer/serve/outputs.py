@@ -65,11 +65,11 @@ class OutputCache:
         """Return the file with the frame times of a job."""
         return await self.find_folder(job) / TIMES
 
-    def find_background(self, job: Job, name: str) -> Path:
-        """Return the file of an uploaded background."""
+    def find_background(self, job: Job, name: str, option: str = "background") -> Path:
+        """Return the file of an uploaded background; `option` is the parameter that names it."""
         path = self.store.path(job) / BACKGROUNDS / name
         if not path.is_file():
-            raise InputError(f"background={UPLOADED}:{name}: no such file; upload it again")
+            raise InputError(f"{option}={UPLOADED}:{name}: no such file; upload it again")
         return path
 
     async def get(self, job: Job, kind: str, values: Mapping[str, Any], *, interruptible: bool = False) -> Path:
@@ -97,13 +97,19 @@ class OutputCache:
 
     def _choose_options(self, job: Job, kind: str, values: Mapping[str, Any]) -> VideoOptions:
         """Return the options of a result. Those that do not change it have their defaults, so it is written once."""
-        source, _, name = str(values.get("background", "")).partition(":")
-        background = {"background": self.find_background(job, name)} if source == UPLOADED else {}
-        options = replace(job.complete(self.options), **{"objects": False, "names": False, **values, **background})
+        uploads = {option: str(values.get(option)).partition(":") for option in ("background", "behind")}
+        files = {
+            option: self.find_background(job, name, option)
+            for option, (source, _, name) in uploads.items()
+            if source == UPLOADED
+        }
+        options = replace(job.complete(self.options), **{"objects": False, "names": False, **values, **files})
         if kind in OUTPUT_FORMATS:
             options = replace(options, formats=(kind,))
             if not OUTPUT_FORMATS[kind].shows_background:
                 options = replace(options, background=VideoOptions.background)
+            if not OUTPUT_FORMATS[kind].shows_layers:
+                options = replace(options, behind=None, outline=None)
         elif kind != PROJECT:
             edges = "map" if options.edges == "map" else VideoOptions.edges  # the preview has no matte
             options = replace(options, threshold=VideoOptions.threshold, edges=edges)

@@ -17,6 +17,7 @@ from isomer.options import VideoOptions
 from isomer.serve.jobs import UPLOADED
 
 _MAX_OBJECTS = 255  # maximum number of objects in a request
+_MAX_TEXT = 40  # maximum number of characters of an outline
 
 
 def read_options(names: Sequence[str], defaults: VideoOptions) -> Callable[..., dict[str, Any]]:
@@ -61,6 +62,11 @@ def _parameter_type(name: str, option: Option) -> object:
         description = f"{option.description}; {UPLOADED}:ID for an uploaded file"
         pattern = f"^({BUILT_IN_BACKGROUNDS}|{UPLOADED}:[0-9a-f]+)$"
         return Annotated[str, Query(pattern=pattern, description=description)]
+    if name == "behind":
+        description = f"{option.description}: {UPLOADED}:ID of an uploaded file"
+        return Annotated[str | None, Query(pattern=f"^{UPLOADED}:[0-9a-f]+$", description=description)]
+    if name == "outline":
+        return Annotated[str | None, Query(max_length=_MAX_TEXT, description=option.description)]
     if option.kind is tuple:
         return Annotated[Sequence[str], Query(max_length=_MAX_OBJECTS, description=option.description)]
     if option.choices:

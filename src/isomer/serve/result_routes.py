@@ -24,6 +24,8 @@ from isomer.serve.outputs import result_suffix
 from isomer.serve.query import read_options
 from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, TIMELINE
 
+_LAYERS = ("invert", "behind", "outline")
+
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
 Coordinate = Annotated[float, Query(ge=0, le=1, description="fraction of the frame's width or height")]
 
@@ -103,8 +105,8 @@ def create_result_router(queue: JobQueue) -> APIRouter:
             ("threshold",),
             ("threshold", "keep", "drop"),
             ("keep", "drop"),
-            (*get_options(MaskAdjustments), "edges", "keep", "drop"),
-            (*get_options(MaskAdjustments), "edges", "objects", "keep", "drop", "background"),
+            (*get_options(MaskAdjustments), "edges", "keep", "drop", "invert", "outline"),
+            (*get_options(MaskAdjustments), "edges", "objects", "keep", "drop", "background", *_LAYERS),
         )
     )
 

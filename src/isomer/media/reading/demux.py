@@ -17,6 +17,7 @@ from av.format import Flags as FormatFlags
 from av.stream import Disposition, Stream
 
 from isomer.errors import ArgumentWarning, InputError
+from isomer.media.reading.pipe import find_pipe
 
 _Stream = TypeVar("_Stream", bound=Stream)
 
@@ -38,10 +39,11 @@ ENCRYPTED = "is encrypted; give a copy without protection"
 def open_container(path: Path, max_pixels: int) -> InputContainer:
     """Open a video file, a context manager. Decoders refuse frames with many more pixels than `max_pixels`."""
     options = {"protocol_whitelist": "file", "format_whitelist": _FORMATS}
+    pipe = find_pipe(path)
+    file: Any = pipe.open() if pipe else str(path.absolute())  # which is never read as a protocol ("concat:...")
     try:
-        # An absolute path is never read as a protocol ("concat:...").
         container: InputContainer = av.open(
-            str(path.absolute()), container_options=options, options=decoder_options(max_pixels), **_ANY_TAGS
+            file, container_options=options, options=decoder_options(max_pixels), **_ANY_TAGS
         )
     except (av.error.FFmpegError, OSError) as error:
         if error.errno == errno.EINVAL:  # FFmpeg recognizes the file, but its format is not allowed
@@ -52,6 +54,7 @@ def open_container(path: Path, max_pixels: int) -> InputContainer:
             raise InputError(f"{path}: cannot be read ({error.strerror}); check its permissions") from error
         is_document = path.suffix.lower() in (".json", ".xml", ".zip")
         remedy = "for masks, use isomer convert" if is_document else "if it is one, copy or download it again"
+        remedy = "send Matroska, as ffmpeg does with -f matroska" if pipe else remedy
         raise InputError(f"{path}: not a video that can be read; {remedy}") from error
     # Otherwise FFmpeg creates missing time stamps, in the order of decoding.
     container.flags &= ~cast(int, Flags.gen_pts.value)

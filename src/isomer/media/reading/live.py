@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import logging
 import math
+import os
+import sys
 import time
 from collections.abc import Iterator
-from contextlib import suppress
 from fractions import Fraction
 from itertools import count
 from pathlib import Path
@@ -14,25 +16,30 @@ from threading import Condition, Event, Thread
 import cv2
 import numpy as np
 
+from isomer.addresses import describe_address
 from isomer.errors import ArgumentError, InputError
 from isomer.media.frame import Frame, FrameSource, pixel_aspect
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.reading.source import open_frames
-from isomer.media.segmented_frame import SegmentedFrame
-from isomer.media.writing.rendering import DEFAULT_RENDER_OPTIONS, RenderOptions, render_overlay
 from isomer.options import VideoOptions
 
 _MAX_WAIT = 0.1  # longest wait in seconds, because Ctrl-C cannot interrupt it on Windows
 _MAX_JOIN = 1.0  # longest wait in seconds for the last frame of a camera
+_TIMEOUT_MS = 10_000  # after which a silent stream counts as dropped
+_RETRY_SECONDS = 0.5  # between two attempts to reconnect
+_RECONNECT_SECONDS = 30.0  # after which a stream that has dropped counts as ended
+
+_log = logging.getLogger(__name__)
 
 
 class LiveSource:
     """The newest frames of a source in real time; a `FrameSource` that can be iterated over once.
 
-    Each frame waits for its time in the source. Those of a camera have the time 0, so they never wait.
+    Each frame waits for its time in the source. Those of a camera have the time 0, so they never wait. `stopped` is
+    set when the iteration ends.
     """
 
-    def __init__(self, source: FrameSource, seconds: float = math.inf) -> None:
+    def __init__(self, source: FrameSource, seconds: float = math.inf, stopped: Event | None = None) -> None:
         self.path, self.size, self.fps = source.path, source.size, source.fps
         self.pixel_aspect = pixel_aspect(source)
         self.count: int | None = None
@@ -42,7 +49,7 @@ class LiveSource:
         self._start = 0.0
         self._newest: Frame | None = None
         self._failure: BaseException | None = None
-        self._stopped = Event()
+        self._stopped = stopped or Event()
         self._changed = Condition()
 
     def __iter__(self) -> Iterator[Frame]:
@@ -100,7 +107,8 @@ def open_live(
 ) -> LiveSource:
     """Open a camera by its number, a stream by its URL, or a file, which plays in real time.
 
-    The source ends after a number of seconds. `SampledFrames` and `open_frames` explain the options of files.
+    The source ends after a number of seconds. `SampledFrames` and `open_frames` explain the options of files. A stream
+    that drops is opened again for 30 seconds; no name or message has its credentials.
 
     Raises:
         InputError: The source cannot be opened, or is a camera or a stream but has a start or an end.
@@ -113,54 +121,82 @@ def open_live(
     for option, value in (("start", start), ("end", end)):
         if value is not None:
             raise ArgumentError(option, value, "needs a video file; use seconds=S for a camera or a stream")
-    return LiveSource(_Camera(int(name), f"camera {name}") if name.isdecimal() else _Camera(name, name), seconds)
-
-
-class OverlayWindow:
-    """A window that shows overlays."""
-
-    _TITLE = "Isomer"
-    _ESCAPE = 27
-
-    def __init__(self, options: RenderOptions = DEFAULT_RENDER_OPTIONS) -> None:
-        self._options = options
-
-    def show(self, frame: SegmentedFrame) -> bool:
-        """Show the overlay of a frame; return False after the user has pressed Esc."""
-        overlay = render_overlay(frame, self._options)
-        try:
-            cv2.imshow(self._TITLE, overlay[..., ::-1])
-            return cv2.waitKey(1) != self._ESCAPE
-        except cv2.error as error:
-            raise InputError("this OpenCV has no windows to show anything in; write a file instead") from error
-
-    def close(self) -> None:
-        """Close the window, if there is one."""
-        with suppress(cv2.error):
-            cv2.destroyAllWindows()
+    stopped = Event()
+    return LiveSource(_Camera(int(name)) if name.isdecimal() else _Stream(name, stopped), seconds, stopped)
 
 
 class _Camera:
-    """A camera or a stream, read by OpenCV; a `FrameSource`."""
+    """A camera, read by OpenCV; a `FrameSource`."""
 
     count: int | None = None
 
-    def __init__(self, address: int | str, name: str) -> None:
-        self._capture = cv2.VideoCapture(address)
-        if not self._capture.isOpened():
-            raise InputError(f"{name}: cannot be opened; check that it is there and not in use")
-        self.path = Path(name.replace("/", "_").replace(" ", ""))
-        width, height = (self._capture.get(p) for p in (cv2.CAP_PROP_FRAME_WIDTH, cv2.CAP_PROP_FRAME_HEIGHT))
+    def __init__(self, number: int) -> None:
+        capture = cv2.VideoCapture(number)
+        if not capture.isOpened():
+            remedy = "check that it is there and not in use"
+            if sys.platform == "darwin":  # where the first use fails while the system still asks for permission
+                where = "System Settings > Privacy & Security > Camera"
+                remedy = f"if macOS asks, allow your terminal to use it ({where}) and run this again; else {remedy}"
+            raise InputError(f"camera {number}: cannot be opened; {remedy}")
+        self._describe(capture, f"camera{number}")
+
+    def _describe(self, capture: cv2.VideoCapture, name: str) -> None:
+        self._capture, self.path = capture, Path(name)
+        width, height = (capture.get(p) for p in (cv2.CAP_PROP_FRAME_WIDTH, cv2.CAP_PROP_FRAME_HEIGHT))
         self.size = (int(width), int(height))
-        rate = self._capture.get(cv2.CAP_PROP_FPS)  # some cameras state nan, 0 or -1
+        rate = capture.get(cv2.CAP_PROP_FPS)  # some cameras state nan, 0 or -1
         self.fps = Fraction(rate if 0 < rate < 1000 else 25).limit_denominator(1001)
 
     def __iter__(self) -> Iterator[Frame]:
         try:
             for index in count():
-                is_read, image = self._capture.read()
-                if not is_read:
+                if (image := self._read()) is None:
                     return
                 yield Frame(index, np.ascontiguousarray(image[..., ::-1], np.uint8), 0.0, f"{index:05d}")
         finally:
             self._capture.release()
+
+    def _read(self) -> cv2.typing.MatLike | None:
+        """Return the next image as BGR, or None at the end."""
+        is_read, image = self._capture.read()
+        return image if is_read else None
+
+
+class _Stream(_Camera):
+    """A stream, which is opened again if it drops."""
+
+    def __init__(self, url: str, stopped: Event) -> None:
+        self._url, self._name, self._stopped = url, describe_address(url), stopped
+        os.environ.setdefault("OPENCV_FFMPEG_LOGLEVEL", "-8")  # silent: FFmpeg's messages may have the URL
+        capture = self._connect()
+        if not capture.isOpened():
+            raise InputError(f"{self._name}: cannot be opened; check the address, the password and the network")
+        name = self._name.replace("/...", "").replace("/", "_")
+        self._describe(capture, name.replace(":", "_") if os.name == "nt" else name)
+        self._is_file = capture.get(cv2.CAP_PROP_FRAME_COUNT) > 0  # on a web server; its end is no drop
+
+    def _connect(self) -> cv2.VideoCapture:
+        timeouts = [cv2.CAP_PROP_OPEN_TIMEOUT_MSEC, _TIMEOUT_MS, cv2.CAP_PROP_READ_TIMEOUT_MSEC, _TIMEOUT_MS]
+        return cv2.VideoCapture(self._url, cv2.CAP_FFMPEG, timeouts)  # other backends print the URL when they fail
+
+    def _read(self) -> cv2.typing.MatLike | None:
+        image = super()._read()
+        if image is None and not self._is_file:
+            image = self._reconnect()
+        if image is None or image.shape[1::-1] == self.size:
+            return image
+        return cv2.resize(image, self.size, interpolation=cv2.INTER_AREA)  # outputs keep their size
+
+    def _reconnect(self) -> cv2.typing.MatLike | None:
+        """Return the first image of a new connection, or None if there is none in time."""
+        _log.info("%s: has dropped; reconnecting", self._name)
+        end = time.monotonic() + _RECONNECT_SECONDS
+        while not self._stopped.wait(_RETRY_SECONDS):
+            self._capture.release()
+            self._capture = self._connect()
+            if (image := super()._read()) is not None:
+                return image
+            if time.monotonic() > end:
+                _log.warning("%s: no frames for %.0f s; it has ended", self._name, _RECONNECT_SECONDS)
+                break
+        return None

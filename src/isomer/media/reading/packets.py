@@ -16,6 +16,7 @@ from av.format import Flags
 from av.stream import Stream
 
 from isomer.media.reading.demux import fraction, has_flag, open_container, select_video_stream
+from isomer.media.reading.pipe import find_pipe
 from isomer.media.reading.timestamps import PacketTimestamps
 from isomer.media.reading.truncation import TruncationCheck
 
@@ -105,6 +106,8 @@ def create_index(
     path: Path, max_pixels: int, container: InputContainer, stream: VideoStream, first: VideoFrame
 ) -> PacketIndex | None:
     """Return the index of a video, given its first frame; None if only decoding tells which frames it has."""
+    if (pipe := find_pipe(path)) and pipe.is_streaming:
+        return None
     codec = stream.codec_context.codec
     has_fields = first.interlaced_frame and codec.canonical_name in ("h264", "hevc")  # a packet may be half a frame
     # These formats store no presentation times, and FFmpeg's guesses can be in the order of decoding.

@@ -24,6 +24,7 @@ from isomer.media.frame_names import parse_frame_names
 from isomer.media.reading.audio import AudioSource
 from isomer.media.reading.folder import FolderSource
 from isomer.media.reading.timestamps import advance_timecode
+from isomer.media.reading.video import VideoSource
 from isomer.object_selector import FrameReference, parse_time
 
 _TOLERANCE = 0.001  # seconds by which a frame may miss a time: many formats round time stamps to milliseconds
@@ -63,8 +64,9 @@ class SampledFrames:
         self._source, self._stride, self._renumber = source, stride, renumber
         first = FrameReference(0, is_index=True) if start is None else _locate("start", start, source)
         last = FrameReference(math.inf, is_index=False) if end is None else _locate("end", end, source)
-        self._start_time = 0.0 if first.is_index else first.value
-        self._end_index, self._end_time = (last.value, math.inf) if last.is_index else (math.inf, last.value)
+        self._start_time = 0.0 if first.is_index else _align(first.value, source)
+        self._end_index = last.value if last.is_index else math.inf
+        self._end_time = math.inf if last.is_index else _align(last.value, source)
         frames = _sample(stride, self.fps, self._trim(int(first.value) if first.is_index else 0, self._start_time))
         opened = list(islice(frames, 2))
         if len(opened) < 2:
@@ -172,6 +174,11 @@ def _locate(option: str, value: str | int, source: FrameSource) -> FrameReferenc
         return parse_time(str(value)).resolve(float(source.fps), get_timecode(source))
     except ValueError as error:
         raise ArgumentError(option, value, str(error)) from error
+
+
+def _align(time: float, source: FrameSource) -> float:
+    """Return a time of the file as one of the source, whose frames may have moved to those of a constant rate."""
+    return source.align_time(time) if isinstance(source, VideoSource) and time < math.inf else time
 
 
 def chain_frames(first: list[Frame], frames: Iterator[Frame]) -> Iterator[Frame]:

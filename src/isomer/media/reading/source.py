@@ -7,12 +7,14 @@ import sys
 from fractions import Fraction
 from pathlib import Path
 
+from isomer.addresses import refuse_address
 from isomer.errors import InputError
-from isomer.files import local_path, suggest_file
+from isomer.files import suggest_file
 from isomer.media.detection import VIDEO_SUFFIXES, detect_image
 from isomer.media.frame import FrameSource
 from isomer.media.images.files import IMAGE_SUFFIXES, MAX_PIXELS, read_bytes
 from isomer.media.reading.folder import DEFAULT_FPS, FolderSource
+from isomer.media.reading.pipe import find_pipe
 from isomer.media.reading.video import VideoSource
 from isomer.media.reading.webp import WebPSource
 from isomer.options import parse_fps
@@ -29,7 +31,7 @@ def open_frames(
     """Open a local video file or a folder of images; no other file is opened, whatever the file refers to.
 
     Args:
-        path: Path of the file or folder.
+        path: Path of the file or folder, or of a pipe that `isomer.media.reading.pipe.open_pipe` has opened.
         max_pixels: Maximum number of pixels per frame, which limits memory; None for no limit.
         fps: Frames per second, such as 25 or "30000/1001", of files that state none: folders of images, by default 24,
             and raw streams, such as `.h264`.
@@ -41,10 +43,12 @@ def open_frames(
             or with images of different sizes; or a frame has more than `max_pixels` (a later frame of a video raises
             when it is reached).
     """
-    path = local_path(path)
+    path = refuse_address(path)
     max_pixels = sys.maxsize if max_pixels is None else max_pixels
     rate = None if fps is None else parse_fps(str(fps))
     try:
+        if find_pipe(path):
+            return VideoSource(path, max_pixels, fps=rate, audio=audio, deep=deep)
         if path.is_dir():
             _check_folder(path)
             return FolderSource(path, rate or DEFAULT_FPS, max_pixels, deep=deep)

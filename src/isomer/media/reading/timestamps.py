@@ -18,6 +18,7 @@ _MAX_DEVIATION = 10.0
 """Largest difference of a time stamp from the expected one, in seconds; ffmpeg's -dts_delta_threshold."""
 _MAX_STEP_BACK = 0.1  # seconds by which time stamps may decrease without a jump of the clock
 _MAX_PAUSE = 30 * 3600.0  # longest pause between two packets, in seconds; ffmpeg's -dts_error_threshold
+_SHOWN_PRECISION = 0.0005  # seconds by which players and people round a time
 
 
 def advance_timecode(timecode: str, fps: Fraction, count: int) -> str:
@@ -85,7 +86,7 @@ class FrameTimestamps:
     """Computes the times of decoded frames, also if time stamps are missing, repeated or in decoding order.
 
     Matroska and FLV round time stamps to milliseconds. Times that differ from a constant frame rate by no more than
-    this rounding are those of the constant rate.
+    this rounding are those of the constant rate, if that holds for the frame before too: a single one may be chance.
     """
 
     def __init__(self, time_base: Fraction, fps: Fraction) -> None:
@@ -102,6 +103,11 @@ class FrameTimestamps:
     def start(self) -> float:
         """Time of the first frame on the clock of the file, in seconds; 0 before it is read."""
         return (self._first or 0.0) * self._tick
+
+    def align(self, time: float) -> float:
+        """Return the earliest time that a frame can have whose time stamp is shown as `time`, in seconds."""
+        stamped = round(time / self._tick) * self._tick
+        return min(time, self._round(stamped)) if abs(stamped - time) <= _SHOWN_PRECISION else time
 
     def skip(self, stamps: Iterable[int]) -> None:
         """Continue after frames that were not decoded, given the time stamps of the first and of the last few."""
@@ -121,9 +127,11 @@ class FrameTimestamps:
         """Compute the time of the next frame; return the ticks since the frame before."""
         if self._first is None:
             self._first = self._stamp = stamp
+        previous = (self._stamp - self._first) * self._tick
         interval, self._stamp = max(stamp - self._stamp, 0), stamp
         time = (stamp - self._first) * self._tick
-        time = self._round(time) if self._round(time) > self._time else time
+        if self._find_nearest(previous) is not None and self._round(time) > self._time:
+            time = self._round(time)
         if time <= self._time:
             is_near = interval > 0 and self._time - time <= 1.001 * self._tick  # the previous time was rounded up to it
             time = self._time + (self._tick / 2 if is_near else self._step * self._tick)
@@ -139,9 +147,13 @@ class FrameTimestamps:
 
     def _round(self, seconds: float) -> float:
         """Return the nearest time of the constant frame rate if rounding of time stamps explains the difference."""
+        nearest = self._find_nearest(seconds)
+        return seconds if nearest is None else nearest
+
+    def _find_nearest(self, seconds: float) -> float | None:
         nearest = float(round(seconds * self._fps) / self._fps)
         tolerance = min(1.001 * self._tick, self._interval * self._tick / 3)
-        return nearest if abs(nearest - seconds) <= tolerance else seconds
+        return nearest if abs(nearest - seconds) <= tolerance else None
 
     def _select_stamp(self, picture: VideoFrame) -> float | None:
         """Return the presentation or the decoding time stamp; FFmpeg's `guess_correct_pts`."""

@@ -126,6 +126,10 @@ class VideoSource:
         """Audio for the outputs; None if the video has none or it was not requested."""
         return find_audio(self.path, self._start, self._max_pixels) if self._audio else None
 
+    def align_time(self, time: float) -> float:
+        """Return the time from which to look for a frame with this time in the file; see `FrameTimestamps.align`."""
+        return FrameTimestamps(self._time_base, self.fps).align(time)
+
     def __iter__(self) -> Iterator[Frame]:
         """Yield the frames that can be decoded; warn at the end (DamagedVideoWarning) if some cannot."""
         return self.seek()

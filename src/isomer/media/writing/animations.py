@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import struct
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from fractions import Fraction
 from functools import partial
+from pathlib import Path
 
 import av
-from av import VideoFormat, VideoFrame, VideoStream
+from av import Packet, VideoFormat, VideoFrame, VideoStream
 from av.filter import Graph
 
 from isomer.media.frame import Frame, Pixels
@@ -27,6 +29,14 @@ _WEBP = Encoding(
 _GIF = Encoding("gif", "rgb24", {}, (".gif",), time_base=Fraction(1, 100), stores_pixel_aspect=False)
 # With single images, FFmpeg blends each into those before, and a transparent object leaves a trail.
 _TRANSPARENT_WEBP = replace(_WEBP, codec="libwebp_anim", options={"quality": "75", "compression_level": "2"})
+# Whole images, not differences: each is cleared before the next.
+_TRANSPARENT_GIF = replace(_GIF, pixel_format="bgra", options={"gifflags": "0"})
+
+_MAX_WEBP_DURATION = 2**24 - 1  # of an image, in milliseconds
+_GIF_HEADER_BYTES = 13
+_GIF_CONTROL = b"\x21\xf9\x04"  # begins the block with an image's flags, its delay and its transparent index
+_GIF_CLEARED, _GIF_TRANSPARENT = 2 << 2, 1  # these flags
+_TRANSPARENT_INDEX = 255  # which FFmpeg's palettegen keeps free
 
 
 class _AnimationWriter(VideoWriter):
@@ -49,6 +59,28 @@ class _AnimationWriter(VideoWriter):
         scale = min(1.0, self._longer_side / max(size))
         width, height = (max(2, round(side * scale / 2) * 2) for side in size)
         return width, height
+
+
+class _WebPWriter(_AnimationWriter):
+    """Writes an animated WebP."""
+
+    def _finish(self) -> None:
+        super()._finish()
+        _extend_last_image(Path(self._file), self._ticks(self._end))
+
+
+def _extend_last_image(path: Path, end: int) -> None:
+    """Let an animated WebP end at a time in milliseconds; libwebp gives its last image the mean time of the others."""
+    position, start, duration, last = 12, 0, 0, None
+    with path.open("r+b") as file:
+        while file.seek(position) and len(header := file.read(23)) == 23:
+            kind, length = struct.unpack_from("<4sI", header)
+            if kind == b"ANMF":
+                start, duration, last = start + duration, int.from_bytes(header[20:], "little"), position + 20
+            position += 8 + length + length % 2
+        if last is not None:  # equal images become a still one
+            file.seek(last)
+            file.write(min(max(1, end - start), _MAX_WEBP_DURATION).to_bytes(3, "little"))
 
 
 class _GIFWriter(_AnimationWriter):
@@ -87,18 +119,37 @@ class _CutoutWriter(_AnimationWriter):
     _min_interval = 1 / 30
 
 
+class _WebPCutoutWriter(_CutoutWriter, _WebPWriter):
+    """Writes an animated cutout as WebP."""
+
+
 class _GIFCutoutWriter(_CutoutWriter, _GIFWriter):
     """Writes an animated cutout as GIF, whose pixels are opaque or transparent."""
 
+    def _mux(self, packets: list[Packet[VideoStream]]) -> None:
+        for packet in packets:
+            packet.update(_clear_afterward(bytearray(bytes(packet))))
+        super()._mux(packets)
 
-open_webp = partial(_AnimationWriter, encoding=_WEBP)
+
+def _clear_afterward(image: bytearray) -> bytes:
+    """Mark an image of a GIF to be cleared before the next; FFmpeg leaves one without transparent pixels in place."""
+    has_palette = image.startswith(b"GIF") and image[10] & 0x80  # the first comes with the file's header
+    control = image.index(_GIF_CONTROL, _GIF_HEADER_BYTES + (6 << (image[10] & 7)) if has_palette else 0)
+    if not image[control + 3] & _GIF_TRANSPARENT:  # without this flag, some players clear to a color
+        image[control + 6] = _TRANSPARENT_INDEX
+    image[control + 3] = _GIF_CLEARED | _GIF_TRANSPARENT
+    return bytes(image)
+
+
+open_webp = partial(_WebPWriter, encoding=_WEBP)
 """Open an animated WebP."""
 
 open_gif = partial(_GIFWriter, encoding=_GIF)
 """Open an animated GIF."""
 
-open_transparent_webp = partial(_CutoutWriter, encoding=_TRANSPARENT_WEBP)
+open_transparent_webp = partial(_WebPCutoutWriter, encoding=_TRANSPARENT_WEBP)
 """Open an animated WebP with alpha."""
 
-open_transparent_gif = partial(_GIFCutoutWriter, encoding=replace(_GIF, pixel_format="bgra"))
+open_transparent_gif = partial(_GIFCutoutWriter, encoding=_TRANSPARENT_GIF)
 """Open an animated GIF with transparent pixels."""

@@ -38,13 +38,20 @@ class AudioWriter:
     """Writes audio into a video, whose header is not written yet."""
 
     def __init__(
-        self, container: OutputContainer, audio_format: AudioFormat, audio: AudioSource, resources: ExitStack
+        self,
+        container: OutputContainer,
+        audio_format: AudioFormat,
+        audio: AudioSource,
+        resources: ExitStack,
+        is_piped: bool = False,
     ) -> None:
         self._container = container
         source, packets = resources.enter_context(audio.open())
         codec = source.codec_context.codec.canonical_name
         is_rare = codec == "mp3" and audio.rate < _MIN_MP3_RATE
-        if codec in audio_format.copied and not is_rare:
+        # AAC of broadcasts has its settings in its packets, and the header in a pipe cannot be completed later.
+        lacks_header = is_piped and codec == "aac" and not source.codec_context.extradata
+        if codec in audio_format.copied and not (is_rare or lacks_header):
             self._stream = container.add_stream_from_template(source)
             self._packets = self._copy(packets, audio_format.may_precede)
         else:

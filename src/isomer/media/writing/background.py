@@ -1,4 +1,4 @@
-"""Backgrounds of composites: a color, an image, a video, the blurred frame, or transparency."""
+"""Backgrounds of composites: a color, an image, a video, the frame with or without an effect, or transparency."""
 
 from __future__ import annotations
 
@@ -13,28 +13,25 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.addresses import refuse_address
+from isomer.colors import COLOR_PATTERN, COLORS, RGB, parse_color
 from isomer.errors import ArgumentError, suggestion
 from isomer.files import suggest_file
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
-from isomer.media.images.yuv import Coding, Planes, color_to_yuv, to_planes
+from isomer.media.images.yuv import Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.foreground import Layer
+from isomer.media.writing.layers import Cutout, fill
 
-_COLORS = {
-    "black": "000000", "gray": "808080", "silver": "c0c0c0", "white": "ffffff",
-    "red": "ff0000", "orange": "ffa500", "yellow": "ffff00", "brown": "a52a2a", "beige": "f5f5dc",
-    "green": "00ff00", "olive": "808000", "teal": "008080", "cyan": "00ffff",
-    "blue": "0000ff", "navy": "000080", "purple": "800080", "magenta": "ff00ff", "pink": "ffc0cb",
-}  # fmt: skip
-"""Colors of CSS by name, except green, which is that of a green screen."""
-_HEX = "#[0-9a-fA-F]{3}|#?[0-9a-fA-F]{6}"
-_RGB = r"(rgb)?\(?\s*\d{1,3}\s*,\s*\d{1,3}\s*,\s*\d{1,3}\s*\)?"
-BUILT_IN_BACKGROUNDS = f"transparent|blur(:[0-9]{{1,4}})?|{'|'.join(_COLORS)}|{_HEX}|{_RGB}"
+_EFFECTS = ("transparent", "original", "grayscale", "blur", "pixelate")
+BUILT_IN_BACKGROUNDS = f"{'|'.join(_EFFECTS)}|(blur|pixelate):[0-9]{{1,4}}|{COLOR_PATTERN}"
 """Regular expression of the backgrounds that need no file."""
-_MAX_BLUR = 1000  # largest radius of a blur in pixels
+_MAX_LENGTH = 1000  # largest radius of a blur and side of a block, in pixels
+_BLOCK_FRACTION = 16  # the default side of a block is the frame's shorter side divided by this
+_LUMA = np.tile([0.2126, 0.7152, 0.0722], (3, 1))  # BT.709
 _BLUR_FRACTION = 25  # the default radius is the frame's shorter side divided by this
 _MIN_BLUR = 4  # radius in pixels that is enough to hide that the blur was computed on a smaller image
 _TOLERANCE = 1e-6  # seconds
@@ -44,6 +41,7 @@ class Background:
     """Background of the frames of a video; that of this class is transparent."""
 
     path: Path | None = None  # path of its file or folder
+    conceals = False  # whether it is the frame made unrecognizable
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels | None:
         """Return the background of a frame.
@@ -74,15 +72,65 @@ class TransparentBackground(Background):
 class ColorBackground(Background):
     """A single RGB color."""
 
-    rgb: tuple[int, int, int]
+    rgb: RGB
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
-        return np.tile(np.array(self.rgb * image.shape[1], np.uint8), image.shape[0]).reshape(image.shape)
+        return fill(self.rgb, alpha.shape, in_planes=False)[0]
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
         """See `Background.render_planes`."""
-        return [np.full_like(plane, round(value)) for plane, value in zip(image, color_to_yuv(self.rgb), strict=True)]
+        return list(fill(self.rgb, alpha.shape, in_planes=True))
+
+
+@dataclass(frozen=True)
+class OriginalBackground(Background):
+    """The surroundings of the object as they are."""
+
+    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
+        """See `Background.render`."""
+        return image
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        return image
+
+
+@dataclass(frozen=True)
+class GrayscaleBackground(Background):
+    """The frame without its colors."""
+
+    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
+        """See `Background.render`."""
+        return np.asarray(cv2.transform(image, _LUMA), image.dtype)
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        return [image[0], *(np.full_like(plane, 128) for plane in image[1:])]
+
+
+@dataclass(frozen=True)
+class PixelateBackground(Background):
+    """The frame in square blocks, each with the mean color of its pixels that are not the object."""
+
+    size: int | None = None  # side of a block in pixels; by default a 16th of the frame's shorter side
+    conceals = True
+
+    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
+        """See `Background.render`."""
+        height, width = alpha.shape
+        size = self.size or max(2, round(min(width, height) / _BLOCK_FRACTION))
+        masks = (alpha == 0).view(np.uint8), np.ones_like(alpha)  # all pixels count in blocks that have no free one
+        sums, all_sums = (_sum_blocks(values, size) for values in (cv2.copyTo(image, masks[0]), image))
+        counts, all_counts = (_sum_blocks(mask, size)[..., None] for mask in masks)
+        means = np.rint(np.where(counts, sums / np.maximum(counts, 1), all_sums / all_counts)).astype(image.dtype)
+        return np.asarray(means.repeat(size, axis=1)[:, :width].repeat(size, axis=0)[:height], image.dtype)
+
+
+def _sum_blocks(values: cv2.typing.MatLike, size: int) -> NDArray[np.uint64]:
+    """Return the sums of the blocks of an image; those at its right and lower edge may be smaller."""
+    rows = np.array([values[top : top + size].sum(axis=0, dtype=np.uint32) for top in range(0, len(values), size)])
+    return np.asarray(np.add.reduceat(rows, range(0, rows.shape[1], size), axis=1, dtype=np.uint64))
 
 
 @dataclass(frozen=True)
@@ -91,6 +139,7 @@ class BlurBackground(Background):
 
     # standard deviation of the Gaussian in pixels; by default a 25th of the frame's shorter side
     radius: int | None = None
+    conceals = True
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
@@ -118,7 +167,7 @@ class BlurBackground(Background):
 
 
 class ImageBackground(Background):
-    """An image."""
+    """An image, RGB or RGBA, whose colors are multiplied by its alpha: its transparent parts are black."""
 
     def __init__(self, image: NDArray[np.uint8], fit: str, aspect: Fraction, path: Path | None = None) -> None:
         self.path = path
@@ -127,11 +176,13 @@ class ImageBackground(Background):
         self._aspect = aspect
         self._fitted = np.empty((0, 0, 3), np.uint8)
         self._planes: Planes = []
+        self._cutouts: dict[tuple[tuple[int, ...], bool], Cutout] = {}
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
         if self._fitted.shape[:2] != alpha.shape:
-            self._fitted = fit_image(self._image, (alpha.shape[1], alpha.shape[0]), self._fit, self._aspect)
+            rgb = np.ascontiguousarray(self._image[..., :3])
+            self._fitted = fit_image(rgb, (alpha.shape[1], alpha.shape[0]), self._fit, self._aspect)
         return self._fitted
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
@@ -139,6 +190,24 @@ class ImageBackground(Background):
         if not self._planes or self._planes[0].shape != alpha.shape:
             self._planes = to_planes(self.render(image[0], time, alpha))
         return self._planes
+
+    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> Cutout:
+        """Return the image with its alpha, for a frame of the shape (H, W), as RGB or in planes."""
+        if (shape, in_planes) not in self._cutouts:
+            rgba = self._image if self._image.shape[2] == 4 else cv2.cvtColor(self._image, cv2.COLOR_RGB2RGBA)
+            fitted = fit_image(np.asarray(rgba, np.uint8), (shape[1], shape[0]), self._fit, self._aspect)
+            *colors, alpha = (np.asarray(channel, np.uint8) for channel in cv2.split(fitted))
+            rgb = np.asarray(cv2.merge([cv2.divide(color, alpha, scale=255) for color in colors]), np.uint8)
+            self._cutouts[shape, in_planes] = Cutout(_to_cutout_planes(rgb, fitted) if in_planes else [rgb], alpha)
+        return self._cutouts[shape, in_planes]
+
+
+def _to_cutout_planes(rgb: NDArray[np.uint8], premultiplied: NDArray[np.uint8]) -> Planes:
+    """Return the planes of a cutout; in its chroma, transparent pixels have no weight, or its edges would be gray."""
+    *colors, alpha = cv2.split(halve(premultiplied))
+    halved = cv2.merge([cv2.divide(color, alpha, scale=255) for color in colors])
+    _, *chroma = cv2.split(cv2.transform(halved, to_yuv_matrix(Coding())[:3]))
+    return [to_planes(rgb)[0], *(np.asarray(plane, np.uint8) for plane in chroma)]
 
 
 class VideoBackground(Background):
@@ -160,6 +229,10 @@ class VideoBackground(Background):
         """See `Background.render_planes`."""
         return self._advance(time).render_planes(image, time, alpha)
 
+    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> Cutout:
+        """See `ImageBackground.render_cutout`."""
+        return self._advance(time).render_cutout(time, shape, in_planes)
+
     def _advance(self, time: float) -> ImageBackground:
         next_image = None
         while time + _TOLERANCE >= self._end:
@@ -176,12 +249,14 @@ def _repeat(source: FrameSource) -> Iterator[tuple[NDArray[np.uint8], float]]:
         start = end
         for frame in source:
             end = start + frame.time + (frame.duration or float(1 / source.fps))
-            yield _on_black(frame.image, frame.input_alpha), end
+            yield _premultiply(frame.image, frame.input_alpha), end
 
 
-def _on_black(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> NDArray[np.uint8]:
-    """Return an RGB image without the colors that its alpha hides."""
-    return image if alpha is None else np.asarray(cv2.multiply(image, np.dstack([alpha] * 3), scale=1 / 255), np.uint8)
+def _premultiply(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> NDArray[np.uint8]:
+    """Return an RGB image with its alpha, if it has one, and without the colors that this hides."""
+    return (
+        image if alpha is None else np.asarray(cv2.cvtColor(np.dstack([image, alpha]), cv2.COLOR_RGBA2mRGBA), np.uint8)
+    )
 
 
 def open_background(
@@ -197,39 +272,52 @@ def open_background(
     """
     if re.fullmatch(BUILT_IN_BACKGROUNDS, str(background)):
         return _parse_built_in(str(background))
-    path = Path(background)
+    path = refuse_address(background)
     if not path.exists():
         remedy = "use a color such as red or #ff8800, blur or a file"
-        hint = suggest_file(path) or suggestion(str(background), [*_COLORS, "blur", "transparent"])
+        hint = suggest_file(path) or suggestion(str(background), [*COLORS, *_EFFECTS])
         raise ArgumentError("background", background, f"no such color or file{hint}; {remedy}")
+    return _open_file(path, fit, aspect, max_pixels)
+
+
+def open_behind(behind: str | Path, aspect: Fraction, max_pixels: int) -> ImageBackground | VideoBackground:
+    """Open what lies behind the object. It is never cropped, because it is usually text."""
+    path = refuse_address(behind)
+    if behind == "" or not path.exists():
+        raise ArgumentError("behind", behind, f"no such file{suggest_file(path)}; use an image or a video with alpha")
+    return _open_file(path, "contain", aspect, max_pixels)
+
+
+def _open_file(path: Path, fit: str, aspect: Fraction, max_pixels: int) -> ImageBackground | VideoBackground:
     if path.is_file() and is_still_image(path):
         image = read_image(path, max_pixels)
-        return ImageBackground(_on_black(image, read_alpha(path, image.shape, max_pixels)), fit, aspect, path)
+        return ImageBackground(_premultiply(image, read_alpha(path, image.shape, max_pixels)), fit, aspect, path)
     return VideoBackground(open_frames(path, max_pixels), fit, aspect)
 
 
 def _parse_built_in(text: str) -> Background:
-    if text == "transparent":
-        return TransparentBackground()
-    kind, _, radius = text.partition(":")
-    if kind == "blur":
-        if radius and not 1 <= int(radius) <= _MAX_BLUR:
-            raise ArgumentError("background", text, f"its radius is not between 1 and {_MAX_BLUR} pixels")
-        return BlurBackground(int(radius) if radius else None)
-    if "," in text:
-        red, green, blue = map(int, re.findall(r"\d+", text))
-        if max(red, green, blue) > 255:
-            raise ArgumentError("background", text, "red, green and blue must be 0 to 255")
-    else:
-        digits = _COLORS.get(text, text.removeprefix("#"))
-        red, green, blue = bytes.fromhex(digits if len(digits) == 6 else "".join(2 * digit for digit in digits))
-    return ColorBackground((red, green, blue))
+    kind, _, length = text.partition(":")
+    if length and not 1 <= int(length) <= _MAX_LENGTH:
+        what = "radius" if kind == "blur" else "size"
+        raise ArgumentError("background", text, f"its {what} is not between 1 and {_MAX_LENGTH} pixels")
+    pixels = int(length) if length else None
+    effects = {
+        "transparent": TransparentBackground(),
+        "original": OriginalBackground(),
+        "grayscale": GrayscaleBackground(),
+        "blur": BlurBackground(pixels),
+        "pixelate": PixelateBackground(pixels),
+    }
+    try:
+        return effects.get(kind) or ColorBackground(parse_color(text))
+    except ValueError as error:
+        raise ArgumentError("background", text, str(error)) from None
 
 
 def fit_image(image: NDArray[np.uint8], size: tuple[int, int], fit: str, aspect: Fraction) -> NDArray[np.uint8]:
-    """Resize an RGB image to the size (width, height) of a frame whose pixels have an aspect.
+    """Resize an RGB or RGBA image to the size (width, height) of a frame whose pixels have an aspect.
 
-    `cover` crops the image, `contain` adds black bars, and `stretch` changes its shape.
+    `cover` crops the image, `contain` adds black or transparent bars, and `stretch` changes its shape.
     """
     width, height = size
     if fit == "stretch":
@@ -240,7 +328,7 @@ def fit_image(image: NDArray[np.uint8], size: tuple[int, int], fit: str, aspect:
         cropped = _crop_center(image, round(image.shape[1] * across / scale), round(image.shape[0] * down / scale))
         return resize_image(cropped, size)
     resized = resize_image(image, (max(1, round(width * scale / across)), max(1, round(height * scale / down))))
-    canvas = np.zeros((height, width, 3), np.uint8)
+    canvas = np.zeros((height, width, image.shape[2]), np.uint8)
     _crop_center(canvas, resized.shape[1], resized.shape[0])[:] = resized
     return canvas
 

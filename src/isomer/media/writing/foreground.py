@@ -38,7 +38,7 @@ def cut_out(image: Layer, alpha: NDArray[np.uint8], black: Sequence[int] = (0,))
     the object; farther pixels have the value of each plane in `black`.
     """
     near = np.asarray(cv2.dilate(alpha, np.ones((2 * _REACH + 1, 2 * _REACH + 1), np.uint8)), np.uint8)
-    alphas, nears = _fit_to_planes(alpha, image), _fit_to_planes(near, image)
+    alphas, nears = fit_to_planes(alpha, image), fit_to_planes(near, image)
     result = [np.full_like(plane, value) for plane, value in zip(image, black, strict=True)]
     for plane, mask, target in zip(image, alphas, result, strict=True):
         cv2.copyTo(plane, mask, target)
@@ -50,7 +50,7 @@ def cut_out(image: Layer, alpha: NDArray[np.uint8], black: Sequence[int] = (0,))
 
 def place_over(image: Layer, alpha: NDArray[np.uint8], background: Layer) -> list[NDArray[Any]]:
     """Return the planes of the object over a background with planes of the same kind."""
-    alphas, result = _fit_to_planes(alpha, image), [plane.copy() for plane in background]
+    alphas, result = fit_to_planes(alpha, image), [plane.copy() for plane in background]
     for plane, mask, target in zip(image, alphas, result, strict=True):
         cv2.copyTo(plane, mask, target)
     is_soft = [np.asarray(cv2.inRange(mask, (1,), (254,)), np.uint8) for mask in alphas[:2]]
@@ -60,7 +60,7 @@ def place_over(image: Layer, alpha: NDArray[np.uint8], background: Layer) -> lis
     return result
 
 
-def _fit_to_planes(mask: NDArray[np.uint8], image: Layer) -> list[NDArray[np.uint8]]:
+def fit_to_planes(mask: NDArray[np.uint8], image: Layer) -> list[NDArray[np.uint8]]:
     """Return a mask at the size of each plane."""
     return [np.ascontiguousarray(mask), *([halve(mask)] * 2 if len(image) > 1 else ())]
 

@@ -18,9 +18,11 @@ from isomer.media.annotations.label_studio import LabelStudioWriter
 from isomer.media.annotations.prompts import PromptWriter
 from isomer.media.frame import Source
 from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
+from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.animations import open_gif, open_transparent_gif, open_transparent_webp, open_webp
-from isomer.media.writing.background import BUILT_IN_BACKGROUNDS, Background, TransparentBackground
+from isomer.media.writing.background import BUILT_IN_BACKGROUNDS, OriginalBackground, TransparentBackground
+from isomer.media.writing.cover import NeighborCover
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.image_folders import (
     EXRFolderWriter,
@@ -29,6 +31,7 @@ from isomer.media.writing.image_folders import (
     open_png_folder,
     open_tiff_folder,
 )
+from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_terminal
 from isomer.media.writing.rendering import (
     DEFAULT_RENDER_OPTIONS,
     Renderer,
@@ -41,6 +44,7 @@ from isomer.media.writing.rendering import (
     render_labels,
     render_labels_and_probabilities,
     render_mask,
+    render_matte,
     render_overlay,
     render_planes,
     render_probabilities,
@@ -79,9 +83,14 @@ class OutputFormat(NamedTuple):
         return self.render in (render_cutout16, render_composite16)
 
     @property
+    def shows_layers(self) -> bool:
+        """Whether it is a cutout or a composite, which show an outline and what is behind the object."""
+        return self.render in (render_cutout, render_cutout16, render_composite, render_composite16)
+
+    @property
     def has_alpha(self) -> bool:
         """Whether the object has soft edges, not those of a mask."""
-        return self.render in (render_cutout, render_cutout16, render_composite, render_composite16)
+        return self.shows_layers or self.render is render_matte
 
     @property
     def is_folder(self) -> bool:
@@ -94,10 +103,10 @@ class OutputFormat(NamedTuple):
         if path.name in ("", ".."):
             path = path.resolve()
         stem = path.name if path.is_dir() else path.stem
-        return path.with_name(stem + self.suffix)
+        return path.with_name(("stdin" if path == Path("-") else stem) + self.suffix)
 
 
-_MASK_RENDERERS = (render_mask, render_labels, render_probabilities, render_labels_and_probabilities)
+_MASK_RENDERERS = (render_mask, render_matte, render_labels, render_probabilities, render_labels_and_probabilities)
 
 OUTPUT_FORMATS = {
     "overlay": OutputFormat(
@@ -115,6 +124,13 @@ OUTPUT_FORMATS = {
     "masks": OutputFormat(
         render_mask, open_png_folder, "_masks", "folder of gray PNGs, 255 on the object, 0 elsewhere"
     ),
+    "matte": OutputFormat(
+        render_matte,
+        partial(open_h264, crf="12"),  # errors of a matte are holes in the object
+        "_matte.mp4",
+        "H.264 video of the alpha in gray, a track matte with soft edges",
+    ),
+    "mattes": OutputFormat(render_matte, open_png_folder, "_mattes", "folder of gray PNGs, 255 times the alpha"),
     "probabilities": OutputFormat(
         render_probabilities, open_png_folder, "_probabilities", "folder of gray PNGs, 255 times the probability"
     ),
@@ -227,20 +243,33 @@ def output_paths(source: Source, output: str | Path | None, formats: Sequence[Ou
         source: Source of the frames.
         output: File or folder of images of the one format; or the folder for all outputs, if there are several formats
             or if the one format is a file and `output` has no suffix or is a folder; None for the default paths.
+            It may be `-`, standard output, or a named pipe.
         formats: Formats of the outputs.
 
     Raises:
-        InputError: A folder would have the name of a file.
+        InputError: A folder would have the name of a file, or a pipe cannot take these formats.
     """
     defaults = [output_format.default_path(source) for output_format in formats]
     if output is None:
+        if is_input_pipe(source.path):
+            raise InputError(f"{source.path}: is a pipe, so the output has no default name; name one, or - for a pipe")
         return tuple(defaults)
     output = Path(output)
+    if is_output_pipe(output):
+        _check_pipe(output, formats)
+        return (output,)
     is_own = len(formats) == 1 and (formats[0].is_folder or (bool(output.suffix) and not output.is_dir()))
     if (not is_own or formats[0].is_folder) and output.suffix.lower() in _FILE_SUFFIXES and not output.is_dir():
         what = "this format is a folder" if is_own else "several formats need a folder"
         raise InputError(f"{output}: {what}; leave out {output.suffix}")
     return (output,) if is_own else tuple(output / path.name for path in defaults)
+
+
+def _check_pipe(pipe: Path, formats: Sequence[OutputFormat]) -> None:
+    if len(formats) > 1:
+        raise InputError(f"{pipe}: a pipe takes one format; name a folder for several")
+    if is_terminal(pipe) and not formats[0].suffix.endswith((".json", ".xml")):
+        raise InputError(f"{pipe}: standard output is a terminal; pipe it into a program, or name a file")
 
 
 class OutputWriter:
@@ -252,6 +281,8 @@ class OutputWriter:
         self._writer = writer
         self._options = options
         self._start: float | None = None
+        hides_object = options.hides_object and render in (render_composite, render_composite16)
+        self._cover = NeighborCover(options.threshold) if hides_object else None
 
     @timed("overlay and encode")
     def write(self, frame: SegmentedFrame) -> None:
@@ -259,6 +290,17 @@ class OutputWriter:
         if self._start is None:
             self._start = frame.time
         frame = frame.with_edits().replace(time=frame.time - self._start)
+        if self._options.invert:  # the surroundings of a dog are no dog
+            frame = frame.replace(names={})
+        for finished in self._cover.add(frame) if self._cover else [frame]:
+            self._write(finished)
+
+    def flush(self) -> None:
+        """Write the frames that wait for later ones; `open_outputs` does so in the end."""
+        for frame in self._cover.flush() if self._cover else ():
+            self._write(frame)
+
+    def _write(self, frame: SegmentedFrame) -> None:
         if isinstance(self._writer, VideoWriter) and self._writer.takes_planes:
             self._writer.write_planes(frame, render_planes(self._render, frame, self._options))
         else:
@@ -272,42 +314,51 @@ def open_outputs(
     """Open the outputs of a run, which are then written frame by frame.
 
     The outputs appear together when the context is left. After an error none appears, and earlier files stay. All are
-    opened at once, so that one that cannot be written is reported before any work.
+    opened at once, so that one that cannot be written is reported before any work. A pipe gets a video frame by
+    frame, and other formats in the end.
 
     Raises:
         InputError: An output cannot be written (also when the context is left), is the input itself or has a wrong
-            suffix; or no output shows the background or has premultiplied alpha, though one was requested.
+            suffix; or no output shows a layer or has premultiplied alpha, though one was requested.
+        BrokenPipeError: The reader of a pipe has left.
     """
     outputs = list(outputs)
-    check_background(options.background, [output for output, _ in outputs])
+    check_layers(options, [output for output, _ in outputs])
     if options.premultiplied and not any(output.premultiplied for output, _ in outputs):
         formats = " or ".join(name for name, output in OUTPUT_FORMATS.items() if output.premultiplied)
         raise ArgumentError("premultiplied", "", f"not supported by these formats; use {formats}")
-    with FileTransaction() as transaction, ExitStack() as resources:
+    with OutputTransaction() as transaction, ExitStack() as resources:
         writers = []
         for output, path in outputs:
-            if options.background.path is not None and Path(path).resolve() == options.background.path.resolve():
-                raise InputError(f"{path}: is the background itself; choose another output")
+            for name, layer in (("the background", options.background), ("the file behind the object", options.behind)):
+                if layer and layer.path and Path(path).resolve() == layer.path.resolve():
+                    raise InputError(f"{path}: is {name} itself; choose another output")
             open_writer, render = output.open_writer, output.render
             if options.premultiplied and output.premultiplied:
                 open_writer, render = output.premultiplied, premultiply(render)
             writer = resources.enter_context(open_writer(Path(path), source, transaction))
             writers.append(OutputWriter(render, writer, options))
         yield writers
+        for output_writer in writers:
+            output_writer.flush()
 
 
-def check_background(background: Background, outputs: Sequence[OutputFormat]) -> None:
-    """Refuse a background that no output shows, and transparency if an output is a video."""
-    showing = [output for output in outputs if output.shows_background]
+def check_layers(options: RenderOptions, outputs: Sequence[OutputFormat]) -> None:
+    """Refuse a layer that no output shows, and a transparent background if an output is a video."""
+    for name in ("behind", "outline"):
+        if getattr(options, name) and not any(output.shows_layers for output in outputs):
+            raise ArgumentError(name, "", "not part of these formats; add a cutout or a composite")
+    background, showing = options.background, [output for output in outputs if output.shows_background]
     if background == TransparentBackground() and not all(output.is_folder for output in showing):
         raise ArgumentError("background", "transparent", "videos of this format have no alpha; use cutout")
-    if background != DEFAULT_RENDER_OPTIONS.background and not showing:
+    default = OriginalBackground() if options.behind else DEFAULT_RENDER_OPTIONS.background
+    if background != default and not showing:
         *formats, last = (name for name, output in OUTPUT_FORMATS.items() if output.shows_background)
         raise ArgumentError("background", "", f"not part of these formats; add {', '.join(formats)} or {last}")
 
 
 def warn_unused_options(options: VideoOptions, outputs: Sequence[OutputFormat]) -> None:
-    """Warn of options that change none of the outputs; `check_background` refuses a background that none shows."""
+    """Warn of options that change none of the outputs; `check_layers` refuses a layer that none shows."""
     has_alpha = any(output.has_alpha for output in outputs)
     has_masks = any(output.render is not render_probabilities for output in outputs)
     has_background_file = not re.fullmatch(BUILT_IN_BACKGROUNDS, str(options.background))

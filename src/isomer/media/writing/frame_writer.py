@@ -11,8 +11,9 @@ from pathlib import Path
 import av
 
 from isomer.errors import InputError
-from isomer.files import FileTransaction, report_write_errors
+from isomer.files import FileTransaction
 from isomer.media.frame import Frame, Pixels, Source
+from isomer.media.writing.pipe import is_output_pipe, is_standard_output, report_output_errors
 
 
 class FrameWriter(ABC):
@@ -27,9 +28,9 @@ class FrameWriter(ABC):
 
     def __init__(self, path: Path, source: Source, transaction: FileTransaction) -> None:
         self.path, self._source, self._transaction = path, source, transaction
-        if path.resolve() == source.path.resolve():
+        if not is_standard_output(path) and path.resolve() == source.path.resolve():
             raise InputError(f"{path}: is the input itself; choose another output")
-        if self.suffixes and path.suffix.lower() not in self.suffixes:
+        if self.suffixes and path.suffix.lower() not in self.suffixes and not is_output_pipe(path):
             raise InputError(f"{path}: not a format for this output; use {' or '.join(self.suffixes)}")
         with self._report_errors(), ExitStack() as resources:
             self._open(resources)
@@ -70,7 +71,7 @@ class FrameWriter(ABC):
     @contextmanager
     def _report_errors(self) -> Iterator[None]:
         """Turn errors of the system and of FFmpeg into an InputError about the path."""
-        with report_write_errors(self.path):
+        with report_output_errors(self.path):
             try:
                 yield
             except av.error.FFmpegError as error:

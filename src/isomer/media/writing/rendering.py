@@ -7,20 +7,32 @@ Those that end in 16 return uint16 if the frame has `load_image16`.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
+from functools import reduce
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.colors import Outline, parse_outline
 from isomer.media.frame import Pixels, Source, pixel_aspect
 from isomer.media.images.color import ColorSpace, from_sdr
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.yuv import Planes
 from isomer.media.labels import LabelMap, extend_labels
 from isomer.media.segmented_frame import SegmentedFrame
-from isomer.media.writing.background import Background, open_background
-from isomer.media.writing.foreground import cut_out, place_over
+from isomer.media.writing.background import (
+    Background,
+    ImageBackground,
+    OriginalBackground,
+    VideoBackground,
+    open_background,
+    open_behind,
+)
+from isomer.media.writing.cover import render_cover
+from isomer.media.writing.foreground import Layer, cut_out, place_over
+from isomer.media.writing.layers import Cutout, blend, draw_outline, stack
 from isomer.media.writing.overlay import draw_object_overlay, draw_overlay, draw_planes, tint_mask, tint_objects
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.spool import probability_to_uint8
@@ -34,16 +46,36 @@ class RenderOptions(MaskAdjustments):
     background: Background = open_background(VideoOptions.background, VideoOptions.fit)  # noqa: RUF009
     # whether colors are multiplied by alpha, in formats with this choice
     premultiplied: bool = VideoOptions.premultiplied
+    _: KW_ONLY
+    # whether the surroundings take the place of the object
+    invert: bool = VideoOptions.invert
+    # the layers between the object and the background, from the back
+    behind: ImageBackground | VideoBackground | None = None
+    outline: Outline | None = None
 
     @classmethod
-    def from_options(cls, options: VideoOptions, source: Source) -> RenderOptions:
-        """Return the render options for the frames of a source.
+    def from_options(cls, options: VideoOptions, source: Source | None = None) -> RenderOptions:
+        """Return the render options for the frames of a source; without one, for square pixels.
 
         Raises:
-            InputError: The background cannot be read.
+            InputError: The background, or the file behind the object, cannot be read.
         """
-        background = open_background(options.background, options.fit, pixel_aspect(source), options.max_pixels)
-        return cls(**options.as_dict(MaskAdjustments), background=background, premultiplied=options.premultiplied)
+        aspect, max_pixels = pixel_aspect(source), options.max_pixels
+        keeps_surroundings = options.behind is not None and options.background == VideoOptions.background
+        background = "original" if keeps_surroundings else options.background
+        return cls(
+            **options.as_dict(MaskAdjustments),
+            background=open_background(background, options.fit, aspect, max_pixels),
+            premultiplied=options.premultiplied,
+            invert=options.invert,
+            behind=None if options.behind is None else open_behind(options.behind, aspect, max_pixels),
+            outline=None if options.outline is None else parse_outline(options.outline),
+        )
+
+    @property
+    def hides_object(self) -> bool:
+        """Whether composites make the object unrecognizable; see `isomer.media.writing.cover`."""
+        return self.invert and self.background.conceals
 
 
 DEFAULT_RENDER_OPTIONS = RenderOptions()
@@ -54,20 +86,29 @@ Renderer = Callable[[SegmentedFrame, RenderOptions], Pixels]
 
 def render_mask(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return the mask: 255 on the object, 0 elsewhere."""
-    return _adjust(_to_uint8(frame.mask(options.threshold)), options)
+    mask = _adjust(_to_uint8(frame.mask(options.threshold)), options)
+    return _invert(mask, frame) if options.invert else mask
 
 
 def render_labels(frame: SegmentedFrame, options: RenderOptions) -> LabelMap:
-    """Return the label map."""
+    """Return the label map; inverted, all that is no object is object 1."""
     labels = frame.label_map(options.threshold)
     mask = _to_uint8(labels > 0)
     adjusted = _adjust(mask, options)
+    if options.invert:
+        return (_invert(adjusted, frame) > 0).view(np.uint8)
     return labels if adjusted is mask else np.asarray(cv2.copyTo(extend_labels(labels), adjusted), np.uint8)
 
 
 def render_probabilities(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return 255 times the probability, rounded."""
-    return probability_to_uint8(frame.probability)
+    values = probability_to_uint8(frame.probability)
+    return _invert(values, frame) if options.invert else values
+
+
+def _invert(values: NDArray[np.uint8], frame: SegmentedFrame) -> NDArray[np.uint8]:
+    """Return the opposite of a mask or map; what is transparent in the input belongs to neither."""
+    return ~values if frame.input_alpha is None else np.where(frame.input_alpha > 0, ~values, np.uint8(0))
 
 
 def render_labels_and_probabilities(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
@@ -77,35 +118,61 @@ def render_labels_and_probabilities(frame: SegmentedFrame, options: RenderOption
 
 def render_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return the alpha channel: that of the object times that of the input."""
-    alpha = _render_object_alpha(frame, options)
+    return _within_input(_render_alpha(frame, options), frame)
+
+
+def _within_input(alpha: NDArray[np.uint8], frame: SegmentedFrame) -> NDArray[np.uint8]:
     if frame.input_alpha is None:
         return alpha
     return np.asarray(cv2.multiply(alpha, frame.input_alpha, scale=1 / 255), np.uint8)
 
 
-def _render_object_alpha(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
-    adjusted = _adjust(frame.alpha_values(options.threshold), options)
+def _render_alpha(frame: SegmentedFrame, options: RenderOptions, hides_object: bool = False) -> NDArray[np.uint8]:
+    """Return the alpha of the layer in front: the object or, inverted, its surroundings."""
+    alpha = _adjust(frame.alpha_values(options.threshold), options)
     if options.feather:
-        adjusted = np.asarray(cv2.GaussianBlur(adjusted, (0, 0), options.feather / 2), np.uint8)
-    return adjusted
+        softened = np.asarray(cv2.GaussianBlur(alpha, (0, 0), options.feather / 2), np.uint8)
+        alpha = np.maximum(alpha, softened) if hides_object else softened  # which may lose thin parts
+    if hides_object:
+        alpha = render_cover(alpha)
+    return ~alpha if options.invert else alpha
+
+
+def _render_between(
+    options: RenderOptions, time: float, alpha: NDArray[np.uint8], image: Layer, color_space: ColorSpace
+) -> Cutout | None:
+    """Return all that lies between the object and the background, with planes like those of the image."""
+    in_planes = len(image) > 1
+    layers = [options.behind.render_cutout(time, alpha.shape, in_planes)] if options.behind else []
+    layers += [draw_outline(alpha, options.outline, in_planes)] if options.outline else []
+    if not layers:
+        return None
+    between = reduce(stack, layers)
+    is_same_depth = between.colors[0].dtype == image[0].dtype
+    return between if is_same_depth else between._replace(colors=[from_sdr(between.colors[0], color_space)])
 
 
 def render_cutout(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the object as RGBA; transparent pixels far from it are black, which compresses well."""
-    return _cut_out(frame, options, frame.image)
+    return _cut_out(frame, options, frame.image, ColorSpace())
 
 
 def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
     """Return the same with all bits of the source, in its color space."""
-    image = frame.image if frame.load_image16 is None else frame.load_image16().image
-    return _cut_out(frame, options, image)
+    if frame.load_image16 is None:
+        return render_cutout(frame, options)
+    return _cut_out(frame, options, *frame.load_image16())
 
 
-def _cut_out(frame: SegmentedFrame, options: RenderOptions, image: Pixels) -> Pixels:
-    alpha = _render_object_alpha(frame, options)
-    cutout = np.asarray(cv2.cvtColor(cut_out([np.ascontiguousarray(image)], alpha)[0], cv2.COLOR_RGB2RGBA), image.dtype)
+def _cut_out(frame: SegmentedFrame, options: RenderOptions, image: Pixels, color_space: ColorSpace) -> Pixels:
+    alpha = _render_alpha(frame, options)
+    # The input's alpha comes afterward, because no background has to be removed from the input's colors.
+    front = Cutout(cut_out([np.ascontiguousarray(image)], alpha), _within_input(alpha, frame))
+    between = _render_between(options, frame.time, front.alpha, [image], color_space)
+    (colors,), alpha = stack(between, front) if between else (front.colors, alpha)
+    cutout = np.asarray(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), image.dtype)
     cv2.insertChannel(alpha * image.dtype.type(np.iinfo(image.dtype).max // 255), cutout, 3)
-    if frame.input_alpha is not None:  # afterward, because no background has to be removed from the input's colors
+    if frame.input_alpha is not None and not between:  # in all bits of the image
         cutout[..., 3] = np.rint(cutout[..., 3] * (frame.input_alpha / np.float32(255)))
     return cutout
 
@@ -137,33 +204,58 @@ def render_composite16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
 def _render_over_background(
     frame: SegmentedFrame, options: RenderOptions, image: Pixels, color_space: ColorSpace
 ) -> Pixels:
-    alpha = render_matte(frame, options)
-    background = options.background.render(image, frame.time, alpha)
+    alpha = _within_input(_render_alpha(frame, options, options.hides_object), frame)
+    background = options.background.render(image, frame.time, _find_excluded(alpha, options))
     if background is None:
-        return _cut_out(frame, options, image)
+        return _cut_out(frame, options, image, color_space)
     background = background if background.dtype == image.dtype else from_sdr(background, color_space)
-    return place_over([np.ascontiguousarray(image)], alpha, [np.ascontiguousarray(background)])[0]
+    layer = [np.ascontiguousarray(image)]
+    between = _render_between(options, frame.time, alpha, layer, color_space)
+    return _compose(layer, alpha, between, [np.ascontiguousarray(background)], options)[0]
+
+
+def _find_excluded(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np.uint8]:
+    """Return the alpha of what must not bleed into an effect; a hidden object is mixed with its surroundings."""
+    return np.zeros_like(alpha) if options.hides_object else alpha
+
+
+def _compose(
+    image: Layer, alpha: NDArray[np.uint8], between: Cutout | None, background: Layer, options: RenderOptions
+) -> list[NDArray[Any]]:
+    """Return the planes of the object over what lies between, over the background."""
+
+    def place(back: Layer) -> list[NDArray[Any]]:
+        # The edge of a cover lies in the surroundings, where no colors are mixed.
+        return blend(back, image, alpha) if options.hides_object else place_over(image, alpha, back)
+
+    if isinstance(options.background, OriginalBackground):  # the frame stays exactly as it is where nothing is between
+        return blend(image, place(between.colors), between.alpha) if between else list(image)
+    return place(blend(background, *between) if between else background)
 
 
 def render_overlay(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return the frame with each object tinted and outlined, and the rest dimmed."""
-    if frame.labels is None:
+    if frame.labels is None or options.invert:
         return draw_overlay(frame.image, render_mask(frame, options))
     return draw_object_overlay(frame.image, render_labels(frame, options))
 
 
 def _render_cutout_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
-    alpha = _render_object_alpha(frame, options)
-    return [*cut_out(image, alpha, black=(16, 128, 128)), alpha]
+    alpha = _render_alpha(frame, options)
+    cutout = Cutout(cut_out(image, alpha, black=(16, 128, 128)), alpha)
+    if between := _render_between(options, frame.time, alpha, image, ColorSpace()):
+        cutout = stack(between, cutout)
+    return [*cutout.colors, cutout.alpha]
 
 
 def _render_composite_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
-    alpha = _render_object_alpha(frame, options)
-    return place_over(image, alpha, options.background.render_planes(image, frame.time, alpha))
+    alpha = _render_alpha(frame, options, options.hides_object)
+    background = options.background.render_planes(image, frame.time, _find_excluded(alpha, options))
+    return _compose(image, alpha, _render_between(options, frame.time, alpha, image, ColorSpace()), background, options)
 
 
 def _render_overlay_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
-    if frame.labels is None:
+    if frame.labels is None or options.invert:
         return draw_planes(image, tint_mask(render_mask(frame, options)))
     return draw_planes(image, tint_objects(render_labels(frame, options)))
 

@@ -10,11 +10,12 @@ from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 import av
 import cv2
 import numpy as np
-from av import VideoFrame, VideoStream
+from av import Packet, VideoFrame, VideoStream
 from av.codec.context import Flags
 from av.filter import Graph
 from av.video.reformatter import ColorRange, VideoReformatter
@@ -38,9 +39,16 @@ from isomer.media.images.color import ColorSpace
 from isomer.media.images.yuv import Planes, to_planes, to_video_frame
 from isomer.media.writing.audio import AudioFormat, AudioWriter
 from isomer.media.writing.frame_writer import FrameWriter
+from isomer.media.writing.pipe import OutputPipe, is_output_pipe
 
 # The index comes first, so that browsers play before all is loaded; no random IDs and no version of FFmpeg.
 _MUXER_OPTIONS = {"movflags": "+faststart", "fflags": "+bitexact"}
+_MUXERS = {".mkv": "matroska"}  # FFmpeg's names of file formats that differ from their suffix
+_STREAMING_OPTIONS = {
+    **dict.fromkeys((".mkv", ".webm"), {"cluster_time_limit": "100"}),  # noqa: RUF024
+    **dict.fromkeys((".mp4", ".mov"), {"movflags": "+frag_keyframe+delay_moov+default_base_moof"}),  # noqa: RUF024
+}
+"""Options of the file formats that can be written without seeking, by suffix."""
 _THREADS = 4  # threads of an encoder; the number changes the bytes, so it does not depend on the machine
 _FINE_TICKS = 90_000  # time stamps per second that are fine enough for any variable frame rate
 
@@ -96,14 +104,13 @@ _VP9 = Encoding(
     stores_pixel_aspect=False,
 )
 _PRORES = Encoding(
-    "prores_aw",  # takes a third of the time of prores_ks; both keep more than 60 dB
+    "prores_ks",  # prores_aw cannot store a fully opaque alpha
     "yuva444p10le",
-    {"profile": "4", "vendor": "apl0"},  # 4444, with 16 bits of alpha
+    # 4444, with 16 bits of alpha. With the finest quantizer (118 is 1), it searches for none, in a fifth of the time.
+    {"profile": "4", "vendor": "apl0", "global_quality": "118"},
     (".mov",),
     keeps_color_space=True,
 )
-_COMMON_COLOR_SPACES = {(1, 1, 1), (9, 16, 9), (9, 18, 9)}
-"""BT.709, PQ and HLG, as primaries, transfer and matrix. Of most others, prores_aw would not state the transfer."""
 _HEVC = Encoding(
     "libx265",
     "yuv420p10le",
@@ -129,11 +136,16 @@ class VideoWriter(FrameWriter):
         super().__init__(path, source, transaction)
 
     def _open(self, resources: ExitStack) -> None:
+        suffix = self._suffix = self._choose_suffix()
         options = _MUXER_OPTIONS | self._encoding.muxer_options
-        suffix = self.path.suffix.lower()
-        if suffix in (".mkv", ".webm"):
+        if suffix not in (".mp4", ".mov"):
             del options["movflags"]  # PyAV 19 warns of options that a file format does not have
-        self._container = av.open(str(self._transaction.file(self.path)), "w", container_options=options)
+        self._pipe = None
+        if is_output_pipe(self.path) and suffix in _STREAMING_OPTIONS:
+            self._pipe = OutputPipe(self.path, resources)
+            options |= _STREAMING_OPTIONS[suffix] | {"flush_packets": "1"}
+        self._file: Any = self._pipe or str(self._transaction.file(self.path))
+        self._container = av.open(self._file, "w", _MUXERS.get(suffix, suffix[1:]), container_options=options)
         resources.callback(self._close_after_error)
         if suffix == ".mov" and (timecode := get_timecode(self._source)):
             self._container.metadata["timecode"] = timecode
@@ -143,7 +155,9 @@ class VideoWriter(FrameWriter):
         self._stream = self._add_stream()
         self._field_marker = self._pass_on_presentation()
         audio_format, audio = _AUDIO_FORMATS.get(suffix), get_audio(self._source)
-        self._audio = AudioWriter(self._container, audio_format, audio, resources) if audio_format and audio else None
+        self._audio: AudioWriter | None = None
+        if audio_format and audio:
+            self._audio = AudioWriter(self._container, audio_format, audio, resources, is_piped=bool(self._pipe))
         try:
             self._container.start_encoding()
         except (av.error.ExternalError, av.error.ArgumentError) as error:
@@ -156,6 +170,12 @@ class VideoWriter(FrameWriter):
         self._waiting: VideoFrame | None = None  # until the next frame tells its end
         self._next_stamp = 0  # the lowest time stamp of the next frame
         self._end = 0.0  # of the frames so far, in seconds
+
+    def _choose_suffix(self) -> str:
+        """Return the suffix of the file format; a pipe whose name has none gets Matroska, if that holds the codec."""
+        if self.path.suffix.lower() in self.suffixes:
+            return self.path.suffix.lower()
+        return ".mkv" if ".mov" in self.suffixes else self.suffixes[0]
 
     def _pass_on_presentation(self) -> Graph | None:
         """Mark an interlaced video as such, and return the filter that marks its frames; warn of what is lost."""
@@ -208,7 +228,14 @@ class VideoWriter(FrameWriter):
         """Extend the video to the end of a frame."""
         self._end = frame.time + (frame.duration or self._interval)
         if self._audio:
-            self._audio.write(self._end)
+            with self._report_errors():
+                self._audio.write(self._end)
+        self._flush_pipe()
+
+    def _flush_pipe(self) -> None:
+        if self._pipe:
+            with self._report_errors():
+                self._pipe.flush_frames()
 
     def _write_image(self, frame: Frame, image: Pixels) -> None:
         image = _resize(image, self._size)
@@ -256,7 +283,10 @@ class VideoWriter(FrameWriter):
 
     def _encode(self, video_frame: VideoFrame | None) -> None:
         """Encode a frame or, with None, those that the encoder still has."""
-        self._container.mux(self._stream.encode(video_frame))
+        self._mux(self._stream.encode(video_frame))
+
+    def _mux(self, packets: list[Packet[VideoStream]]) -> None:
+        self._container.mux(packets)
 
     def _frame_size(self) -> tuple[int, int]:
         """Return the size of the frames to write as (width, height)."""
@@ -283,7 +313,7 @@ class VideoWriter(FrameWriter):
         context.thread_type = "SLICE" if width * height > HD_FRAME else "AUTO"
         context.thread_count = _THREADS
         context.color_primaries, context.color_trc, context.colorspace = self._color_space
-        if encoding.tag and self.path.suffix.lower() != ".mkv":
+        if encoding.tag and self._suffix != ".mkv":
             context.codec_tag = encoding.tag
         context.color_range = ColorRange.MPEG
         context.flags |= Flags.frame_duration
@@ -295,6 +325,7 @@ class VideoWriter(FrameWriter):
         if self._audio:
             self._audio.write(math.inf)
         self._container.close()
+        self._flush_pipe()
 
     def _close_after_error(self) -> None:
         with suppress(OSError, av.error.FFmpegError):
@@ -318,11 +349,8 @@ open_vp9 = partial(VideoWriter, encoding=_VP9)
 open_hevc = partial(VideoWriter, encoding=_HEVC)
 """Open a 10-bit HEVC video in MP4, QuickTime or Matroska, in the color space of the source."""
 
-
-def open_prores(path: Path, source: Source, transaction: FileTransaction) -> VideoWriter:
-    """Open a ProRes 4444 video with straight alpha in QuickTime, for editing, in the color space of the source."""
-    is_common = get_source_color_space(source) in _COMMON_COLOR_SPACES and not get_presentation(source).field_order
-    return VideoWriter(path, source, transaction, _PRORES if is_common else replace(_PRORES, codec="prores_ks"))
+open_prores = partial(VideoWriter, encoding=_PRORES)
+"""Open a ProRes 4444 video with straight alpha in QuickTime, for editing, in the color space of the source."""
 
 
 def _exact_time_base(fps: Fraction) -> Fraction:

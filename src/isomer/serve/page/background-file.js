@@ -1,4 +1,4 @@
-// A picture or video of the user as background. It is uploaded for the downloads and drawn here for the preview.
+// A picture or video of the user as background, or behind the object. It is uploaded for the downloads and drawn here for the preview.
 
 import { showNotice } from "./messages.js";
 import { request } from "./server.js";
@@ -8,16 +8,27 @@ const TOLERANCE = 0.01; // seconds, while it is paused
 const $ = (id) => document.getElementById(id);
 
 export class BackgroundFile {
-  /** `onDraw()` is called when there is something new to draw, `onChange()` when the user has chosen another file. */
-  constructor(onDraw, onChange) {
-    this.onDraw = onDraw;
+  /**
+   * `name` begins the IDs of its controls, and `prompt` is their text without a file. `fit` is "cover" or "contain".
+   * `onDraw()` is called when there is something new to draw, `onChange()` when the user has chosen another file.
+   */
+  constructor({ name, prompt, fit, onDraw, onChange }) {
+    Object.assign(this, { prompt, fit, onDraw, id: $(`${name}-id`), label: $(`${name}-name`) });
     this.image = null; // an ImageBitmap or a video element
     this.copy = document.createElement("canvas").getContext("2d");
-    $("background-upload").onchange = async () => {
-      const [file] = $("background-upload").files;
-      $("background-upload").value = ""; // so that the same file can be chosen again
+    const upload = $(`${name}-upload`);
+    upload.onchange = async () => {
+      const [file] = upload.files;
+      upload.value = ""; // so that the same file can be chosen again
       if (file && (await this.#upload(file))) onChange();
     };
+  }
+
+  /** Go on without a file. */
+  remove() {
+    this.close();
+    this.id.value = "";
+    this.label.textContent = this.prompt;
   }
 
   /** Load the file that belongs to the settings of a job, if there is one. */
@@ -32,17 +43,16 @@ export class BackgroundFile {
     this.image = null;
   }
 
-  /** Return what is behind a frame at a time in seconds, as an image that fills this size; null without a file. */
+  /** Return what is behind a frame at a time in seconds, as an image of this size; null without a file. */
   render(time, isPlaying, width, height) {
     const { image } = this;
     if (!image) return null;
     if (image instanceof HTMLVideoElement) this.#follow(time % image.duration, isPlaying);
     const [fullWidth, fullHeight] = [image.videoWidth ?? image.width, image.videoHeight ?? image.height];
-    const scale = Math.max(width / fullWidth, height / fullHeight);
-    const [partWidth, partHeight] = [width / scale, height / scale];
+    const scale = (this.fit === "cover" ? Math.max : Math.min)(width / fullWidth, height / fullHeight);
+    const [shownWidth, shownHeight] = [scale * fullWidth, scale * fullHeight];
     Object.assign(this.copy.canvas, { width, height });
-    const [x, y] = [(fullWidth - partWidth) / 2, (fullHeight - partHeight) / 2];
-    this.copy.drawImage(image, x, y, partWidth, partHeight, 0, 0, width, height);
+    this.copy.drawImage(image, (width - shownWidth) / 2, (height - shownHeight) / 2, shownWidth, shownHeight);
     return this.copy.canvas;
   }
 
@@ -55,15 +65,15 @@ export class BackgroundFile {
 
   #upload(file) {
     return this.#attempt(async () => {
-      $("background-name").textContent = "Uploading…";
+      this.label.textContent = "Uploading…";
       const response = await request(`v1/jobs/${this.job.id}/backgrounds`, { method: "POST", body: file, signal: this.signal });
-      $("background-id").value = (await response.json()).background;
+      this.id.value = (await response.json()).background;
       await this.#load();
     });
   }
 
   async #load() {
-    const id = $("background-id").value;
+    const id = this.id.value;
     if (!id) return;
     const path = `v1/jobs/${this.job.id}/backgrounds/${id.split(":")[1]}`;
     const image = await decode(await (await request(path, { signal: this.signal })).blob());
@@ -92,7 +102,7 @@ export class BackgroundFile {
       if (!signal.aborted) showNotice(error.message);
       return false;
     } finally {
-      if (!signal.aborted) $("background-name").textContent = $("background-id").value ? "Choose another file" : "Choose a picture or video";
+      if (!signal.aborted) this.label.textContent = this.id.value ? "Choose another file" : this.prompt;
     }
   }
 }
@@ -106,7 +116,7 @@ async function decode(content) {
   await new Promise((resolve, reject) => {
     video.onloadeddata = () => (video.currentTime = TOLERANCE / 2); // one that has neither played nor sought draws nothing
     video.onseeked = resolve;
-    video.onerror = () => reject(new Error("This browser cannot show the background; downloads have it."));
+    video.onerror = () => reject(new Error("This browser cannot show this file; downloads have it."));
     video.src = URL.createObjectURL(content);
   });
   return video;

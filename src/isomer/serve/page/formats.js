@@ -10,7 +10,8 @@ export const FORMAT_GROUPS = [
       prores: ["Cutout", "ProRes 4444", "For Premiere, After Effects, Final Cut and Resolve"],
       composite: ["New background", "MP4", "Ready to share: the object on the background that you chose"],
       hevc: ["New background", "HEVC, 10 bits", "The same for HDR and grading"],
-      mask: ["Mask", "MP4", "A track matte for video editors: white on black"],
+      matte: ["Matte", "MP4", "A track matte for video editors: white on black, with soft edges"],
+      mask: ["Mask", "MP4", "The same with hard edges"],
       overlay: ["Overlay", "MP4", "To show what was found: the object tinted, the rest dimmed"],
       gif: ["Overlay", "GIF", "For chats and slides, small"],
       webp: ["Overlay", "WebP", "For websites, smaller than a GIF"],
@@ -20,6 +21,7 @@ export const FORMAT_GROUPS = [
     title: "Images, one for each frame",
     formats: {
       masks: ["Masks", "PNG, zip", "For scripts and training: 255 on the object, 0 elsewhere"],
+      mattes: ["Mattes", "PNG, zip", "For compositing: the alpha in gray"],
       cutouts: ["Cutouts", "PNG, zip", "For image editors: the object on a transparent background"],
       composites: ["New background", "PNG, zip", "The object on the background that you chose"],
       cutouts16: ["Cutouts", "16-bit PNG, zip", "For compositing without banding"],
@@ -42,6 +44,14 @@ export const FORMAT_GROUPS = [
     },
   },
 ];
+
+// The ends of the names that the command gives its outputs, where they are not the name of the format.
+const ENDINGS = { "cutout-webp": "cutout", "cutout-gif": "cutout", prores: "cutout", hevc: "composite_hevc", gif: "preview", webp: "preview" };
+
+/** Return the name of a download without its suffix: "clip_cutout" for "clip.mp4". */
+export function nameDownload(video, format) {
+  return `${video.replace(/\.[^.]*$/, "")}_${ENDINGS[format] ?? format.replace("-", "_")}`;
+}
 
 export function findFormat(name) {
   return FORMAT_GROUPS.map(({ formats }) => formats[name]).find(Boolean);

@@ -26,6 +26,13 @@ export function adjustMask(probability, width, height, settings) {
   return opacity;
 }
 
+/** Return the generous area that hides an object, as isomer.media.writing.cover does. */
+export function coverObject(opacity, width, height) {
+  const margin = Math.max(4, Math.min(width, height) / 50);
+  const visible = opacity.map((value) => (value < 16 ? 0 : 255));
+  return blur(growObject(visible, width, height, 1.25 * margin), width, height, margin / 6);
+}
+
 // --- The part with the object -------------------------------------------------------------------------------
 
 /** Return the box around all pixels that are not transparent, with a margin inside the frame. */
@@ -126,7 +133,7 @@ class Run {
  *
  * Each run of object pixels paints the rows around it as far as a circle reaches.
  */
-function growObject(opacity, width, height, distance) {
+export function growObject(opacity, width, height, distance) {
   const result = new Uint8Array(opacity.length);
   const rows = createCircle(distance);
   for (let y = 0; y < height; y++) {
@@ -164,7 +171,7 @@ function createCircle(radius) {
   return rows;
 }
 
-function invert(opacity) {
+export function invert(opacity) {
   const result = new Uint8Array(opacity.length);
   for (let i = 0; i < result.length; i++) result[i] = 255 - opacity[i];
   return result;

@@ -3,6 +3,7 @@
 import { BackgroundFile } from "./background-file.js";
 import { CorrectionInput } from "./correction-input.js";
 import { Downloads } from "./downloads.js";
+import { nameDownload } from "./formats.js";
 import { describeProgress } from "./job-progress.js";
 import { showNotice } from "./messages.js";
 import { ObjectList } from "./objects.js";
@@ -28,14 +29,12 @@ const TOOL_HELP = {
 const $ = (id) => document.getElementById(id);
 const { selected } = settings;
 
-const renderer = new Renderer($("canvas"), $("blurred"));
+const renderer = new Renderer($("canvas"));
 const zoom = new Zoom($("viewport"), $("picture"));
 const timeline = new Timeline((index) => current.preview.seek(index));
 const objects = new ObjectList($("objects-found"), (id) => current.edits.toggle(id));
-const backgroundFile = new BackgroundFile(draw, () => {
-  showSettings();
-  saveSettings();
-});
+const backgroundFile = new BackgroundFile({ name: "background", prompt: "Choose a picture or video", fit: "cover", onDraw: draw, onChange: takeFile });
+const behindFile = new BackgroundFile({ name: "behind", prompt: "Put a picture behind it", fit: "contain", onDraw: draw, onChange: takeBehind });
 const softCutout = new SoftCutout(draw);
 const downloads = new Downloads(describeDownload);
 const input = new CorrectionInput({
@@ -60,6 +59,7 @@ export async function openPlayer(job, signal, onCancel) {
   objects.show([]);
   renderer.clear();
   backgroundFile.open(job, signal);
+  behindFile.open(job, signal);
   const edges = () => selected("edges");
   const callbacks = { onFrame: showFrame, onPlaying: showPlaying, onState: showState, onEdit: saveSettings };
   current = new OpenJob({ job, dropped, signal, objects, timeline, edges, container: $("stage"), ...callbacks });
@@ -84,6 +84,7 @@ export async function openPlayer(job, signal, onCancel) {
 export function closePlayer() {
   downloads.cancel();
   backgroundFile.close();
+  behindFile.close();
   softCutout.request(null);
   current = null;
 }
@@ -97,6 +98,11 @@ export function connectPlayer(description) {
     if (name === "edges") current.update();
   });
   $("tools").onchange = () => chooseTool(selected("tool"));
+  $("behind-remove").onclick = () => {
+    behindFile.remove();
+    takeBehind();
+    $("behind-upload").focus();
+  };
   $("redraw").onclick = () => correct({ redraw: true });
   $("picture").onpointerenter = $("picture").onfocus = $("timeline").onpointerup = () => current.prepareClicks();
   const actions = [ // the button, the keys, and what they do
@@ -140,16 +146,20 @@ function showFrame(image) {
 function draw() {
   if (!current) return;
   const { job, preview, edits, times } = current;
-  const view = $("compare").ariaPressed === "true" ? "original" : selected("view");
-  const isSoft = view === "cutout" && selected("edges") === "matte" && current.isDone && !preview.isPlaying && !current.spread;
+  const view = $("compare").ariaPressed === "true" ? "original" : settings.shownFormat().replace("composite", "cutout");
+  const scale = renderer.height / job.height;
+  const layers = settings.layerSettings(job, scale);
+  const showsEdges = view === "matte" || (view === "cutout" && !layers.hidesObject);
+  const isSoft = showsEdges && selected("edges") === "matte" && current.isDone && !preview.isPlaying && !current.spread;
   const query = new URLSearchParams([...settings.maskParameters(), ...objects.toParameters(edits.dropped)]);
   softCutout.request(isSoft ? `${current.address}/cutout/${preview.index}?${query}#${edits.revision}` : null);
-  const hasFile = selected("background") === "file" && view === "cutout";
-  const file = hasFile && backgroundFile.render(times?.[preview.index] ?? 0, preview.isPlaying, renderer.width, renderer.height);
+  const render = (file) => view === "cutout" && file.render(times?.[preview.index] ?? 0, preview.isPlaying, renderer.width, renderer.height);
   renderer.draw({
     view,
-    mask: settings.maskSettings(renderer.height / job.height),
-    background: file || settings.readBackground(),
+    mask: settings.maskSettings(scale),
+    layers,
+    background: (selected("background") === "file" && render(backgroundFile)) || settings.readBackground(),
+    behind: render(behindFile),
     cutout: softCutout.image,
     showsRest: input.isAiming && !preview.isPlaying,
   });
@@ -165,7 +175,7 @@ function showPlaying() {
 
 function showSettings() {
   $("picture").setAttribute("aria-label", `Picture: ${selected("view")}`);
-  downloads.suggest(selected("view") === "cutout" && settings.readBackground() ? "composite" : selected("view"));
+  downloads.suggest(settings.shownFormat());
   draw();
 }
 
@@ -183,7 +193,7 @@ function showState() {
   $("job-progress").hidden = isDone;
   $("segmented").value = job.progress;
   $("segmented-step").textContent = describeProgress(job);
-  $("redraw").disabled = document.querySelector("[name=background][value=file]").disabled = !isDone;
+  $("redraw").disabled = $("behind-upload").disabled = document.querySelector("[name=background][value=file]").disabled = !isDone;
   $("undo").disabled = !edits.past.length && !edits.pending.length;
   $("redo").disabled = !edits.future.length;
   $("next-doubt").hidden = !current.doubtful.length;
@@ -201,13 +211,27 @@ function showState() {
     : "None. Click on a thing in the picture to keep it.";
 
   const corrections = job.corrections.length;
-  const work = edits.pending.length ? "Working…" : current.isUpdating ? "Updating…" : "";
+  const work =
+    spread ? `Tracking: ${Math.floor(100 * spread.progress)} %`
+    : edits.pending.length ? "Correcting this frame…"
+    : current.isUpdating ? "Updating…"
+    : "";
   const text = work || (corrections ? `${corrections} correction${corrections > 1 ? "s" : ""}` : "");
   if ($("correction-state").textContent !== text) $("correction-state").textContent = text;
   $("correction-state").classList.toggle("busy", Boolean(work));
 }
 
 // --- What the user does -------------------------------------------------------------------------------------
+
+function takeFile() {
+  showSettings();
+  saveSettings();
+}
+
+function takeBehind() {
+  settings.showBehind();
+  takeFile();
+}
 
 function chooseTool(tool) {
   document.querySelector(`[name=tool][value=${tool}]`).checked = true;
@@ -252,7 +276,7 @@ function toggleOriginal() {
   draw();
 }
 
-/** Keep the settings in this browser, and with the job: the demo has another address, and so other storage, each time. */
+/** Keep the settings in this browser, and with the job, for other browsers and addresses. */
 function saveSettings() {
   const values = { ...settings.readSettings(), dropped: current.edits.dropped };
   const { address, job } = current;
@@ -267,5 +291,5 @@ function describeDownload(format) {
   const parameters = new URLSearchParams([...chosen, ...objects.toParameters(edits.dropped, $("objects").checked)]);
   const results = `${address}/results`;
   const url = format === "project" ? `${address}/project` : `${results}/${format}`;
-  return { url: `${url}?${parameters}`, results, name: `${job.name.replace(/\.[^.]*$/, "")}_${format}` };
+  return { url: `${url}?${parameters}`, results, name: nameDownload(job.name, format) };
 }

@@ -1,12 +1,15 @@
 // Draws a frame and its mask, as isomer.media writes them. A preview has both in one picture: the frame above its
 // probability map.
 
-import { adjustMask } from "./mask-adjustments.js";
+import { adjustMask, coverObject, growObject, invert } from "./mask-adjustments.js";
+import { pixelate } from "./pixelate.js";
 
-const VIEWS = { overlay: 0, mask: 1, cutout: 2, original: 3 };
+const VIEWS = { overlay: 0, mask: 1, cutout: 2, original: 3, matte: 4 };
+const EFFECTS = { original: 1, grayscale: 2 }; // backgrounds that the shader makes of the frame
 const REST_OPACITY = 0.22; // of what is left out, while the user aims at it
 const MAX_SIDE = 2048; // of the canvas, in pixels
-const BLURRED_SIDE = 25; // pixels of the frame's shorter side that a blurred background keeps, as in downloads
+// Pixels of the frame's shorter side in the swatches, by their IDs. That of the blur is the background too, as in downloads.
+const SWATCH_SIDES = { blurred: 25, original: 48, grayscale: 48, pixelated: 5 };
 
 const VERTEX_SHADER = `
 attribute vec2 corner;
@@ -19,9 +22,13 @@ void main() {
 const FRAGMENT_SHADER = `
 precision highp float;
 uniform sampler2D picture;  // the frame above its probability map
-uniform sampler2D adjusted;  // opacity of the object
+uniform sampler2D adjusted;  // opacity of the layer in front
 uniform sampler2D background;
 uniform sampler2D cutout;  // the frame with soft edges
+uniform sampler2D behind;
+uniform sampler2D rim;  // its opacity
+uniform vec4 rimColor;  // transparent if there is none
+uniform int effect;
 uniform vec2 size;  // of the frame, in pixels
 uniform float threshold;
 uniform bool isAdjusted;
@@ -41,6 +48,9 @@ float opacity(vec2 p) {
 }
 float mask(vec2 p) { return step(0.5, opacity(p)); }
 
+// The back and the result are premultiplied.
+vec4 over(vec4 back, vec4 front) { return mix(back, vec4(front.rgb, 1.0), front.a); }
+
 bool isOutline() {
   vec2 step = max(1.0, floor(min(size.x, size.y) / 240.0 + 0.5)) / size;
   float here = mask(at);
@@ -59,10 +69,14 @@ void main() {
     c = vec3(mask(at));
   } else if (view == 2) {
     vec4 object = hasCutout ? texture2D(cutout, at) : vec4(c, opacity(at));
-    vec4 behind = texture2D(background, at);
-    vec4 result = mix(mix(behind * behind.a, vec4(c, 1.0), rest), vec4(object.rgb, 1.0), object.a);  // premultiplied
+    vec4 back = effect == 1 ? vec4(c, 1.0)
+      : effect == 2 ? vec4(vec3(dot(c, vec3(0.2126, 0.7152, 0.0722))), 1.0) : texture2D(background, at);
+    vec4 result = over(mix(back * back.a, vec4(c, 1.0), rest), texture2D(behind, at));
+    result = over(over(result, vec4(rimColor.rgb, rimColor.a * texture2D(rim, at).r)), object);
     c = result.rgb;
     alpha = result.a;
+  } else if (view == 4) {
+    c = vec3(hasCutout ? texture2D(cutout, at).a : opacity(at));
   }
   gl_FragColor = vec4(c, alpha);
 }`;
@@ -73,9 +87,8 @@ void main() {
  * A frame is copied once, by `setFrame`: all that is drawn, measured or corrected afterwards is of that copy.
  */
 export class Renderer {
-  /** `blurred` is a second canvas, which receives the blurred frame. */
-  constructor(canvas, blurred) {
-    Object.assign(this, { canvas, blurred });
+  constructor(canvas) {
+    this.canvas = canvas;
     this.copy = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
     this.opacity = null; // of the adjusted mask, if there are adjustments
     const gl = canvas.getContext("webgl", { preserveDrawingBuffer: true }); // so that "save image as" has an image
@@ -97,7 +110,7 @@ export class Renderer {
     const height = image.displayHeight ?? image.videoHeight ?? image.height;
     resize(this.copy.canvas, width, height);
     this.copy.drawImage(image, 0, 0, width, height);
-    this.#blurFrame();
+    this.#drawSwatches();
     if (!this.isSupported) return;
     this.gl.activeTexture(this.gl.TEXTURE0);
     this.gl.texImage2D(this.gl.TEXTURE_2D, 0, this.gl.RGB, this.gl.RGB, this.gl.UNSIGNED_BYTE, this.copy.canvas);
@@ -111,25 +124,29 @@ export class Renderer {
   /**
    * Draw the frame.
    *
-   * `mask` has the settings of `adjustMask`. The others are for the view `cutout`: `background` is a color such as
-   * "#00ff00", "blur" or an image of the frame's size, else there is none; `cutout` is an image with alpha to show
-   * instead of the frame, or null; `showsRest` lets the rest of the frame shine through.
+   * `mask` has the settings of `adjustMask`, and `layers` those of `layerSettings`. The others are for the view `cutout`:
+   * `background` is a color such as "#00ff00", the name of an effect or an image of the frame's size, else there is none;
+   * `behind` is such an image or null; `cutout` is an image with alpha to show instead of the frame, or null; `showsRest`
+   * lets the rest of the frame shine through.
    */
-  draw({ view, mask, background, cutout, showsRest }) {
+  draw({ view, mask, layers, background, behind, cutout, showsRest }) {
     if (!this.isSupported || !this.width) return;
     const { gl, uniforms, width, height } = this;
+    const isCutout = view === "cutout";
+    const [outline, hidesObject] = isCutout ? [layers.outline, layers.hidesObject] : [null, false];
+    const isPixelated = isCutout && background === "pixelate";
     this.threshold = mask.threshold;
-    this.opacity = this.#adjust(mask);
-    if (this.opacity) {
-      gl.activeTexture(gl.TEXTURE1);
-      gl.texImage2D(gl.TEXTURE_2D, 0, gl.LUMINANCE, width, height, 0, gl.LUMINANCE, gl.UNSIGNED_BYTE, this.opacity);
-    }
-    gl.activeTexture(gl.TEXTURE2);
-    gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, gl.RGBA, gl.UNSIGNED_BYTE, this.#toImage(background));
-    if (cutout) {
-      gl.activeTexture(gl.TEXTURE3);
-      gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, gl.RGBA, gl.UNSIGNED_BYTE, cutout);
-    }
+    this.opacity = this.#adjust(mask, layers.isInverted || outline || isPixelated);
+    const object = hidesObject ? coverObject(this.opacity, width, height) : this.opacity;
+    const front = layers.isInverted ? invert(object) : object;
+    if (front) this.#setOpacity(gl.TEXTURE1, front);
+    const blocks = isPixelated && pixelate(this.copy.getImageData(0, 0, width, height), layers.blockSize, hidesObject ? null : front);
+    this.#setImage(gl.TEXTURE2, blocks || this.#toImage(background));
+    if (cutout) this.#setImage(gl.TEXTURE3, cutout);
+    this.#setImage(gl.TEXTURE4, behind || this.#toImage(""));
+    if (outline) this.#setOpacity(gl.TEXTURE5, growObject(front, width, height, outline.width));
+    gl.uniform4fv(uniforms.rimColor, parseColor(outline?.color ?? "").map((value) => value / 255));
+    gl.uniform1i(uniforms.effect, EFFECTS[background] ?? 0);
     const scale = cutout ? Math.min(cutout.height / height, MAX_SIDE / Math.max(width, height)) : 1;
     resize(this.canvas, Math.round(scale * width), Math.round(scale * height));
     gl.viewport(0, 0, this.canvas.width, this.canvas.height);
@@ -151,9 +168,21 @@ export class Renderer {
     return this.copy.getImageData(column, this.height + row, 1, 1).data[0] / 255 >= this.threshold;
   }
 
-  #adjust(mask) {
+  #setImage(unit, image) {
+    const { gl } = this;
+    gl.activeTexture(unit);
+    gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, gl.RGBA, gl.UNSIGNED_BYTE, image);
+  }
+
+  #setOpacity(unit, opacity) {
+    const { gl, width, height } = this;
+    gl.activeTexture(unit);
+    gl.texImage2D(gl.TEXTURE_2D, 0, gl.LUMINANCE, width, height, 0, gl.LUMINANCE, gl.UNSIGNED_BYTE, opacity);
+  }
+
+  #adjust(mask, isNeeded) {
     const { fillHoles, minArea, grow, shrink, feather } = mask;
-    if (!(fillHoles || minArea || grow || shrink || feather)) return null; // the shader does the threshold alone
+    if (!(isNeeded || fillHoles || minArea || grow || shrink || feather)) return null; // the shader does the threshold alone
     const { data } = this.copy.getImageData(0, this.height, this.width, this.height);
     const probability = new Uint8Array(this.width * this.height);
     for (let i = 0; i < probability.length; i++) probability[i] = data[4 * i];
@@ -161,19 +190,19 @@ export class Renderer {
   }
 
   #toImage(background) {
-    if (background === "blur") return this.blurred;
-    if (typeof background !== "string") return background;
-    const color = background.startsWith("#") ? `${background}ff`.match(/\w\w/g).map((digits) => parseInt(digits, 16)) : [0, 0, 0, 0];
-    return new ImageData(Uint8ClampedArray.from(color), 1, 1);
+    if (background === "blur") return document.getElementById("blurred");
+    return typeof background === "string" ? new ImageData(Uint8ClampedArray.from(parseColor(background)), 1, 1) : background;
   }
 
-  #blurFrame() {
-    const { blurred, width, height } = this;
-    const scale = BLURRED_SIDE / Math.min(width, height);
-    resize(blurred, Math.ceil(width * scale), Math.ceil(height * scale));
-    const context = blurred.getContext("2d");
-    context.imageSmoothingQuality = "high";
-    context.drawImage(this.copy.canvas, 0, 0, width, height, 0, 0, blurred.width, blurred.height);
+  #drawSwatches() {
+    const { width, height } = this;
+    for (const [id, side] of Object.entries(SWATCH_SIDES)) {
+      const [swatch, scale] = [document.getElementById(id), side / Math.min(width, height)];
+      resize(swatch, Math.ceil(width * scale), Math.ceil(height * scale));
+      const context = swatch.getContext("2d");
+      context.imageSmoothingQuality = id === "blurred" ? "high" : "low";
+      context.drawImage(this.copy.canvas, 0, 0, width, height, 0, 0, swatch.width, swatch.height);
+    }
   }
 
   #prepare(gl) {
@@ -194,9 +223,9 @@ export class Renderer {
     gl.enableVertexAttribArray(0);
     gl.vertexAttribPointer(0, 2, gl.FLOAT, false, 0, 0);
     gl.pixelStorei(gl.UNPACK_ALIGNMENT, 1);
-    const names = ["size", "threshold", "isAdjusted", "hasCutout", "rest", "view"];
+    const names = ["size", "threshold", "isAdjusted", "hasCutout", "rest", "view", "rimColor", "effect"];
     this.uniforms = Object.fromEntries(names.map((name) => [name, gl.getUniformLocation(program, name)]));
-    for (const [unit, name] of ["picture", "adjusted", "background", "cutout"].entries()) {
+    for (const [unit, name] of ["picture", "adjusted", "background", "cutout", "behind", "rim"].entries()) {
       gl.activeTexture(gl.TEXTURE0 + unit);
       gl.bindTexture(gl.TEXTURE_2D, gl.createTexture());
       for (const axis of [gl.TEXTURE_WRAP_S, gl.TEXTURE_WRAP_T]) gl.texParameteri(gl.TEXTURE_2D, axis, gl.CLAMP_TO_EDGE);
@@ -204,6 +233,11 @@ export class Renderer {
       gl.uniform1i(gl.getUniformLocation(program, name), unit);
     }
   }
+}
+
+/** Return red, green, blue and alpha of a color such as "#00ff00", 0 to 255; any other text is transparent. */
+function parseColor(text) {
+  return text.startsWith("#") ? `${text}ff`.match(/\w\w/g).map((digits) => parseInt(digits, 16)) : [0, 0, 0, 0];
 }
 
 /** Give a canvas a size; setting the same one would clear it. */

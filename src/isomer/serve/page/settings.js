@@ -2,13 +2,16 @@
 
 const $ = (id) => document.getElementById(id);
 const options = [...document.querySelectorAll("[data-option]")]; // controls with the names of the server's parameters
-const controls = [...options, $("color"), $("background-id")];
+const layers = ["invert", "outline", "outline-color", "outline-width", "behind-id"].map($);
+const controls = [...options, ...layers, $("color"), $("background-id")];
 const GROUPS = ["view", "background", "edges"]; // of radio buttons
 const EDGES_HELP = {
   map: "A little blurred; the quickest to download.",
   refined: "They follow the outline in the picture.",
   matte: "For hair, fur and motion blur. Pause to see them.",
 };
+const CONCEALING = ["blur", "pixelate"]; // backgrounds that hide the object when the layers are swapped
+const BLOCK_FRACTION = 16; // the side of a block of `pixelate` is the shorter side of the frame divided by this
 let defaults = {};
 
 /** Return the value of a group of radio buttons. */
@@ -58,13 +61,43 @@ export function restoreSettings(values) {
 /** The settings of the mask as parameters of a request. */
 export function maskParameters() {
   const adjustments = options.filter(({ id }) => id !== "objects").map((control) => [control.id, getValue(control)]);
-  return [...adjustments, ["edges", selected("edges")]];
+  return [...adjustments, ["edges", selected("edges")], ["invert", $("invert").checked]];
 }
 
 /** All settings as parameters of a download. */
 export function downloadParameters() {
-  const background = readBackground();
-  return [...maskParameters(), ["objects", $("objects").checked], ...(background ? [["background", background]] : [])];
+  const behind = $("behind-id").value;
+  const outline = $("outline").checked && `${$("outline-color").value}:${$("outline-width").value}`;
+  // With a file behind the object, the server's default color stands for the surroundings.
+  const background = behind && readBackground() === "#00ff00" ? "green" : readBackground();
+  const chosen = Object.entries({ background, behind, outline }).filter(([, value]) => value);
+  return [...maskParameters(), ["objects", $("objects").checked], ...chosen];
+}
+
+/** The format that shows what is on the screen. */
+export function shownFormat() {
+  const view = selected("view");
+  if (view === "mask" && selected("edges") === "matte") return "matte";
+  return view === "cutout" && readBackground() ? "composite" : view;
+}
+
+/** The layers as `Renderer` takes them, lengths in pixels of a preview that is smaller than the job by `scale`. */
+export function layerSettings({ width, height }, scale) {
+  return {
+    isInverted: $("invert").checked,
+    hidesObject: hidesObject(),
+    outline: $("outline").checked ? { color: $("outline-color").value, width: $("outline-width").value * scale } : null,
+    blockSize: Math.max(2, Math.round(Math.min(width, height) / BLOCK_FRACTION)) * scale,
+  };
+}
+
+const hidesObject = () => $("invert").checked && CONCEALING.includes(selected("background"));
+
+/** Show the file behind the object, which has changed: at first in the object's own surroundings. */
+export function showBehind() {
+  if ($("behind-id").value && selected("background") === "transparent") select("background", "original");
+  select("view", "cutout");
+  describeSettings();
 }
 
 /** The adjustments as `adjustMask` takes them, lengths in pixels of a preview that is smaller by `scale`. */
@@ -79,7 +112,7 @@ export function maskSettings(scale) {
   };
 }
 
-/** The background as the server takes it: a color, "blur", the name of an upload, or "" for none. */
+/** The background as the server takes it: a color, an effect, the name of an upload, or "" for none. */
 export function readBackground() {
   const value = selected("background");
   return { transparent: "", color: $("color").value, file: $("background-id").value }[value] ?? value;
@@ -89,7 +122,8 @@ export function readBackground() {
 export function connectSettings(onInput, onChange) {
   for (const control of [...controls, ...GROUPS.flatMap((name) => [...document.getElementsByName(name)])]) {
     control.addEventListener("input", () => {
-      if (control.name === "background" || control.value === "matte") select("view", "cutout"); // which alone shows them
+      const isHidden = control.value === "matte" ? selected("view") === "overlay" : control.name === "background" || control.id === "outline";
+      if (isHidden) select("view", "cutout"); // which shows them
       describeSettings();
       onInput();
     });
@@ -111,6 +145,12 @@ function describeSettings() {
   $("color-swatch").style.background = $("color").value;
   $("background-color").hidden = selected("background") !== "color";
   $("background-file").hidden = selected("background") !== "file";
+  $("outline-color").hidden = $("outline-width").hidden = !$("outline").checked;
+  $("behind-remove").hidden = !$("behind-id").value;
+  $("invert-help").hidden = !$("invert").checked;
+  $("invert-help").textContent = hidesObject()
+    ? "The download also covers where the object is in nearby frames. That is no guarantee: check it."
+    : "To hide the object, choose Blur or Pixels.";
   $("edges-help").textContent = EDGES_HELP[selected("edges")];
 }
 

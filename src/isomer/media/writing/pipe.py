@@ -1,0 +1,105 @@
+"""Outputs to standard output, a named pipe or a device, which must be written to and never replaced."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import stat
+import tempfile
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from isomer.errors import InputError
+from isomer.files import FileTransaction, report_write_errors
+
+_STANDARD_OUTPUT = (Path("-"), Path("/dev/stdout"), Path("/dev/fd/1"))
+
+
+def is_standard_output(path: str | Path) -> bool:
+    """Return whether a path names standard output."""
+    return Path(path) in _STANDARD_OUTPUT
+
+
+def is_output_pipe(path: str | Path) -> bool:
+    """Return whether a path is standard output, a named pipe or a device such as /dev/null."""
+    try:
+        return is_standard_output(path) or stat.S_IFMT(Path(path).stat().st_mode) in (stat.S_IFIFO, stat.S_IFCHR)
+    except (OSError, ValueError):
+        return False
+
+
+def is_terminal(path: Path) -> bool:
+    """Return whether a path names standard output, and that is a terminal."""
+    return is_standard_output(path) and os.isatty(1)
+
+
+@contextmanager
+def report_output_errors(path: Path) -> Iterator[None]:
+    """Turn an OSError into an InputError about `path`, except BrokenPipeError: a reader may leave at any time."""
+    try:
+        yield
+    except OSError as error:
+        if isinstance(error, BrokenPipeError):
+            raise
+        with report_write_errors(path):
+            raise
+
+
+class OutputPipe:
+    """A file object for FFmpeg, without `seek`. Bytes leave only by `flush_frames`.
+
+    So a run that fails before its first frame writes nothing, and errors of the pipe do not pass through FFmpeg.
+    """
+
+    def __init__(self, path: Path, resources: ExitStack) -> None:
+        is_standard = is_standard_output(path)
+        self._file: BinaryIO = resources.enter_context(
+            open(1 if is_standard else path, "wb", buffering=0, closefd=not is_standard)  # noqa: SIM115
+        )
+        self._waiting = bytearray()
+
+    def write(self, data: bytes) -> int:
+        """Keep bytes for `flush_frames`."""
+        self._waiting += data
+        return len(data)
+
+    def flush_frames(self) -> None:
+        """Write all bytes so far to the pipe."""
+        while self._waiting:
+            del self._waiting[: self._file.write(self._waiting)]
+
+
+class OutputTransaction(FileTransaction):
+    """A transaction whose files may be pipes: each gets its whole content in the end, from a temporary file."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._pipes = ExitStack()
+        self._copies: list[tuple[Path, Path, BinaryIO]] = []
+
+    def file(self, path: Path) -> Path:
+        """See `FileTransaction.file`."""
+        if not is_output_pipe(path):
+            return super().file(path)
+        is_standard = is_standard_output(path)
+        with report_output_errors(path):
+            # Opened at once, so that its reader gets an end also after an error.
+            pipe = self._pipes.enter_context(open(1 if is_standard else path, "wb", closefd=not is_standard))  # noqa: SIM115
+            copy = Path(self._pipes.enter_context(tempfile.TemporaryDirectory(prefix="isomer-")), "output")
+        self._copies.append((path, copy, pipe))
+        return copy
+
+    def folder(self, path: Path) -> Path:
+        """See `FileTransaction.folder`."""
+        if is_output_pipe(path):
+            raise InputError(f"{path}: a pipe takes no folder of images; use a video such as cutout or matte, or zip")
+        return super().folder(path)
+
+    def __exit__(self, *error: Any) -> None:
+        with self._pipes:
+            super().__exit__(*error)
+            for path, copy, pipe in self._copies if error[0] is None else ():
+                with report_output_errors(path), copy.open("rb") as content, pipe:
+                    shutil.copyfileobj(content, pipe)

@@ -1,0 +1,103 @@
+"""Layers on the page, and the page of `isomer live`, in a browser."""
+
+from __future__ import annotations
+
+import http.client
+import socket
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from pathlib import Path
+from threading import Event
+from typing import Any
+
+import numpy as np
+import pytest
+from browsing import choose, download, errors, go_to_frame, open_video, read_pixels, set_control, until, until_state
+from drawn_objects import RED, MovingBox, render_boxes
+from restarting import Server
+from serving import decode_video, encode_images
+
+from isomer.cli.main import main
+from isomer.media import OUTPUT_FORMATS, RenderOptions
+from isomer.media.images.files import encode_image
+from isomer.serve.live_page import LivePage
+from isomer.serve.ports import choose_port
+
+GRID = [(x, y) for y in range(1, 64, 3) for x in range(1, 96, 3)]
+
+
+def test_the_download_has_the_layers_of_the_screen(browser: Any, clip: Path, tmp_path: Path) -> None:
+    def assert_download_equals_screen(name: str) -> None:
+        screen = np.array(read_pixels(browser, [((x + 0.5) / 96, (y + 0.5) / 64) for x, y in GRID]))
+        assert not any(np.abs(screen - other).mean() < 1 for other in screens), "the screen has not changed"
+        screens.append(screen)
+        path = download(browser, tmp_path / "downloads")
+        assert path.name == f"square_{name}.mp4"
+        image = decode_video(path.read_bytes())[0]
+        differences = np.abs(screen - [image[y, x] for x, y in GRID]).mean(axis=1)
+        assert np.quantile(differences, 0.85) < 12  # edges differ by a pixel
+
+    screens: list[Any] = []
+    title = np.zeros((32, 96, 4), np.uint8)  # of another shape than the video
+    title[4:28] = 20, 40, 230, 255
+    (tmp_path / "title.png").write_bytes(encode_image(title))
+    with Server(tmp_path / "jobs") as server:
+        open_video(browser, server.address, clip)
+        until_state(browser)
+        go_to_frame(browser, 0)
+        browser.find_element("id", "behind-upload").send_keys(str(tmp_path / "title.png"))
+        until(browser, "!document.getElementById('behind-remove').hidden")
+        assert_download_equals_screen("composite")
+        choose(browser, "background", "#00ff00")
+        set_control(browser, "outline", True)
+        assert_download_equals_screen("composite")
+        browser.execute_script("document.getElementById('behind-remove').click()")
+        set_control(browser, "outline", False)
+        choose(browser, "background", "grayscale")
+        set_control(browser, "invert", True)
+        assert_download_equals_screen("composite")
+        choose(browser, "background", "pixelate")
+        assert_download_equals_screen("composite")
+        choose(browser, "view", "mask")
+        choose(browser, "edges", "matte")
+        assert_download_equals_screen("matte")
+        assert download(browser, tmp_path / "downloads", "cutout-gif").name == "square_cutout.gif"
+        assert not errors(browser)
+
+
+@pytest.mark.usefixtures("color_network")
+def test_the_live_page_shows_a_file_with_alpha(browser: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    frames = render_boxes([MovingBox(RED, (80, 80), lambda index: (20 + index, 50))], 3)
+    clip = encode_images(tmp_path / "clip.mp4", [frame.image for frame, _ in frames])
+    urls, is_open, is_seen, close = [], Event(), Event(), LivePage.close
+    monkeypatch.setattr("webbrowser.open", lambda url: urls.append(url) or is_open.set())
+    monkeypatch.setattr(LivePage, "close", lambda page: (is_seen.wait(60), close(page)))  # the clip is too short
+    pixel = "Array.from(document.getElementById('canvas').getContext('2d').getImageData({}, {}, 1, 1).data)"
+    with ThreadPoolExecutor(1) as pool:
+        run = pool.submit(main, ["live", str(clip), "--show", "--port", "0", "--size", "192", "--detail", "0"])
+        assert is_open.wait(60)
+        browser.get(urls[0])
+        until(browser, f"{pixel.format(60, 90)}[3] === 255")
+        assert np.abs(np.array(until(browser, pixel.format(60, 90))[:3]) - RED).max() < 40
+        assert until(browser, pixel.format(250, 20))[3] == 0
+        assert until(browser, "getComputedStyle(document.body).backgroundColor") == "rgba(0, 0, 0, 0)"
+        is_seen.set()
+        assert run.result() == 0
+    until(browser, f"{pixel.format(60, 90)}[3] === 0")  # no frozen picture stays in a call
+    errors(browser)  # those of the lost connection
+
+
+def test_the_live_page_is_for_this_machine_alone() -> None:
+    with closing(LivePage(0, OUTPUT_FORMATS["cutout"], RenderOptions())) as page:
+        assert page.url.startswith("http://127.0.0.1:")
+        with closing(http.client.HTTPConnection(page.url.removeprefix("http://"))) as connection:
+            connection.request("GET", "/frame", headers={"Host": "other.example"})
+            assert connection.getresponse().status == 403
+
+
+def test_a_page_keeps_its_port_unless_that_is_taken() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        assert choose_port(port, default=port) != port
+        assert choose_port(port, default=port + 1) == port  # the user's choice
+    assert choose_port(port, default=port) == port
