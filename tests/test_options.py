@@ -167,6 +167,7 @@ def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command:
     assert {name: arguments[name] for name in actions} == {name: getattr(VideoOptions, name) for name in actions}
 
 
+@pytest.mark.filterwarnings("ignore:BatchOptions by position")
 @pytest.mark.parametrize("group", [VideoOptions, BatchOptions])
 @pytest.mark.parametrize(
     "later", [("crop", "detail", "appearance", "names", "commercial"), ("appearance", "names", "commercial"), ()]

@@ -204,7 +204,7 @@ class SegmenterOptions(OptionGroup):
     )
     edges: str = option(
         "refined",
-        "map: soft, as predicted; refined: aligned with the image, with hair and blur; matte: finer, takes longer",
+        "map (rough), refined, matte (finer, slower)",
         choices=EDGES,
         metavar="E",
     )

@@ -236,7 +236,7 @@ def refusal_message(path: Path | str) -> str:
     with pytest.raises(InputError) as error:
         open_frames(path)
     message = str(error.value)
-    assert message.startswith(str(path))
+    assert message.startswith(str(path).replace("http:/", "http://"))  # which a Path has lost
     assert "\n" not in message
     return message
 

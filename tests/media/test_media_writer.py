@@ -68,6 +68,8 @@ def test_the_names_of_outputs_come_from_the_input(clip: Path, tmp_path: Path) ->
     assert names == {
         "overlay": "clip_overlay.mp4",
         "mask": "clip_mask.mp4",
+        "matte": "clip_matte.mp4",
+        "mattes": "clip_mattes",
         "masks": "clip_masks",
         "probabilities": "clip_probabilities",
         "cutout": "clip_cutout.webm",
@@ -496,7 +498,7 @@ def test_large_frames_are_encoded_without_reordering(
 
 
 @pytest.mark.parametrize(
-    ("format_name", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_aw")]
+    ("format_name", "codec"), [("overlay", "libx264"), ("cutout", "libvpx-vp9"), ("prores", "prores_ks")]
 )
 def test_frames_too_large_for_the_encoder_are_refused_at_once(clip: Path, format_name: str, codec: str) -> None:
     source = open_frames(clip)

@@ -86,6 +86,13 @@ def test_the_time_of_a_frame_starts_with_that_frame_at_any_rate(
         assert [frame.index for frame in excerpt] == [index, index + 1]
 
 
+@pytest.mark.parametrize(("stored", "last"), [(3, 3), (4, 4), (5, 5), (9, 4)])
+def test_a_stored_excerpt_keeps_its_last_frame_if_that_is_at_its_end(tmp_path: Path, stored: int, last: int) -> None:
+    excerpt = SampledFrames(open_frames(encode(tmp_path / "clip.mp4", moving_images(12, 32, 16))), end="0.2s")
+    excerpt.keep_last_frame(stored)
+    assert [frame.index for frame in excerpt] == list(range(last + 1))
+
+
 def test_a_source_that_met_damage_keeps_the_indices_of_reading_from_the_start(tmp_path: Path) -> None:
     path = encode(tmp_path / "clip.mp4", moving_images(COUNT, 64, 32), **X264)
     with av.open(str(path)) as file:

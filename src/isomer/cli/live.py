@@ -67,6 +67,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.pipeline.outputs import choose_formats
 
     options = parse_options(VideoOptions, arguments)
+    port = parse_options(ServerOptions, arguments).port
     names = choose_formats(options.formats, arguments.out, options.background, options.behind, options.outline)
     confirm_overwrite(arguments, arguments.out, formats=names)
     formats = [find_format(name) for name in dict.fromkeys(names)]
@@ -79,7 +80,7 @@ def run(arguments: argparse.Namespace) -> int:
         paths = output_paths(source, arguments.out, formats) if arguments.out else ()
         outputs = open_outputs(zip(formats, paths, strict=False), source, RenderOptions.from_options(options, source))
         writers = stack.enter_context(outputs) if paths else []
-        page = stack.enter_context(closing(_open_page(arguments, options, source))) if arguments.show else None
+        page = stack.enter_context(closing(_open_page(arguments, port, options, source))) if arguments.show else None
         segmenter = Segmenter(**options.as_dict(SegmenterOptions))
         segmenter.warm_up(*source.size)
         results = segmenter.live(source, options.threshold if options.objects else None)
@@ -104,7 +105,7 @@ def run(arguments: argparse.Namespace) -> int:
     return 0
 
 
-def _open_page(arguments: argparse.Namespace, options: VideoOptions, source: LiveSource) -> LivePage:
+def _open_page(arguments: argparse.Namespace, port: int, options: VideoOptions, source: LiveSource) -> LivePage:
     """Open the page, which shows the first format that was asked for, or else the cutout or composite."""
     from isomer.media import RenderOptions, find_format
     from isomer.media.writing.formats import check_layers
@@ -118,7 +119,7 @@ def _open_page(arguments: argparse.Namespace, options: VideoOptions, source: Liv
     render_options = RenderOptions.from_options(options, source)  # its own, because videos in it only move forward
     if not arguments.out:
         check_layers(render_options, [output_format])
-    page = LivePage(choose_port(parse_options(ServerOptions, arguments).port, LIVE_PORT), output_format, render_options)
+    page = LivePage(choose_port(port, LIVE_PORT), output_format, render_options)
     print(f"showing on {page.url} (Ctrl-C stops)", flush=True)
     if not arguments.no_browser:
         page.open_browser()

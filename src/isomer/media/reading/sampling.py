@@ -98,6 +98,16 @@ class SampledFrames:
         first = self._first_index + math.ceil(skipped / self._stride) * self._stride
         return seek_frames(self._number(_sample(self._stride, self.fps, self._trim(first, 0.0))), time=time)
 
+    def keep_last_frame(self, index: int) -> None:
+        """End with the frame that an earlier version ended with, if the end is a time that now means its neighbor."""
+        if self._end_time == math.inf:
+            return
+        for frame in islice(seek_frames(self._source, index), 0, self._stride + 1, self._stride):
+            is_selected = frame.time < self._end_time - _TOLERANCE
+            if is_selected != (frame.index == index) and abs(frame.time - self._end_time) < _MAX_SHIFT:
+                self._end_index, self._end_time, self._opened = index + self._stride - 1, math.inf, None
+                return
+
     def _trim(self, index: int, time: float) -> Iterator[Frame]:
         """Yield all frames of the excerpt from an index and a time on."""
         for frame in seek_frames(self._source, index, max(0.0, time - _TOLERANCE)):

@@ -215,11 +215,16 @@ class VideoBackground(Background):
 
     def __init__(self, source: FrameSource, fit: str, aspect: Fraction) -> None:
         self.path = source.path
+        self._arguments = source, fit, aspect
         self._fit = fit
         self._aspect = aspect / pixel_aspect(source)
         self._images = _repeat(source)
         self._end = 0.0  # time at which the present image ends, in seconds
         self._image = ImageBackground(np.zeros((1, 1, 3), np.uint8), fit, aspect)
+
+    def __copy__(self) -> VideoBackground:
+        """Return the same video at its start, which plays on its own."""
+        return VideoBackground(*self._arguments)
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""

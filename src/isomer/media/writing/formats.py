@@ -6,6 +6,8 @@ import re
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
+from copy import copy
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -283,6 +285,8 @@ class OutputWriter:
         self._start: float | None = None
         hides_object = options.hides_object and render in (render_composite, render_composite16)
         self._cover = NeighborCover(options.threshold) if hides_object else None
+        if hides_object:  # its frames wait, while those of other outputs would move a shared video on
+            self._options = replace(options, behind=copy(options.behind))
 
     @timed("overlay and encode")
     def write(self, frame: SegmentedFrame) -> None:
