@@ -144,6 +144,35 @@ def draw_outputs(model: str) -> None:
     _grid("thresholds.jpg", [rendering], [f"--threshold {threshold}" for threshold in thresholds])
 
 
+def draw_layers(model: str) -> None:
+    """Show the example with swapped layers, with a title behind the object, and with a rim."""
+    width, height = open_frames(_CLIP).size
+    with tempfile.TemporaryDirectory() as folder:
+        title = np.zeros((height, width), np.uint8)
+        font = cv2.FONT_HERSHEY_DUPLEX, width / 150
+        text_width = cv2.getTextSize("ISOMER", *font, width // 50)[0][0]
+        cv2.putText(title, "ISOMER", ((width - text_width) // 2, height * 4 // 5), *font, 255, width // 50, cv2.LINE_AA)
+        write_image(Path(folder, "title.png"), np.dstack([np.full((height, width, 3), 255, np.uint8), title]))
+        layers: dict[str, dict[str, Any]] = {
+            "--invert --background pixelate": {"invert": True, "background": "pixelate"},
+            "--invert": {"invert": True, "background": "transparent"},
+            "--behind title.png": {"behind": Path(folder, "title.png")},
+            "--outline white": {"outline": "white", "background": "transparent"},
+        }
+        frames = Segmenter(model)(islice(open_frames(_CLIP), _INDEX + 2))
+        frame = list(frames)[_INDEX]
+        options = [RenderOptions.from_options(VideoOptions(**values)) for values in layers.values()]
+        images = [_on_checkerboard(rendering.render_composite(frame, values)) for values in options]
+    _grid("layers.jpg", [images], list(layers))
+
+
+def _on_checkerboard(image: NDArray[Any]) -> NDArray[Any]:
+    if image.shape[2] == 3:
+        return image
+    squares = 150 + 40 * ((np.indices(image.shape[:2]) // 24).sum(axis=0) % 2)[..., None]
+    return np.asarray(squares + image[..., 3:] / 255 * (image[..., :3] - squares), np.uint8)
+
+
 def draw_objects(model: str) -> None:
     """Show the overlay of two cars that drive, as one foreground and as objects."""
     scene = with_second_car(_scene(5), _scene(3), drives=True)
@@ -293,6 +322,7 @@ def main() -> None:
     plt.switch_backend("agg")
     cv2.setNumThreads(1)
     draw_outputs(arguments.model)
+    draw_layers(arguments.model)
     draw_objects(arguments.model)
     draw_edges(arguments.model)
     draw_failures(arguments.model)
