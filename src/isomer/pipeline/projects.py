@@ -198,6 +198,7 @@ class _ProjectFrames(SampledFrames):
     def __init__(self, source: FrameSource, project: Project) -> None:
         stored, self._expected = project.options, len(project.frame_times)
         super().__init__(source, stored.stride, stored.start, stored.end)
+        self.keep_last_frame(project.frame_times[-1].index)
 
     def __iter__(self) -> Iterator[Frame]:
         number = 0
