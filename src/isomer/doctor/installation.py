@@ -19,7 +19,7 @@ _ENCODERS = {
     "H.264": "libx264",
     "HEVC": "libx265",
     "VP9": "libvpx-vp9",
-    "ProRes": "prores_aw",
+    "ProRes": "prores_ks",
     "WebP": "libwebp",
     "GIF": "gif",
     "AAC": "aac",
