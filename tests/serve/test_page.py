@@ -94,6 +94,7 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
         until_state(browser, "1 correction")
         cutout = download(browser, folder)
         assert cutout.name == "two_cutout.webm"
+        browser.execute_script("scrollTo(0, 0)")  # the driver has scrolled to the end of a phone for the download
         browser.find_element("css selector", "[name=background][value='#ffffff']").click()
         until_pixel(browser, BLUE, WHITE)
         until(browser, f"{JOB}.then(({{ settings }}) => settings.background === '#ffffff')")

@@ -96,7 +96,7 @@ export class Downloads {
     $("written-step").textContent = step;
     $("download-choice").hidden = true;
     $("download-progress").hidden = false;
-    $("stop-download").focus();
+    $("stop-download").focus({ preventScroll: true });
   }
 
   #hideProgress() {
@@ -104,7 +104,7 @@ export class Downloads {
     this.abort = null;
     $("download-choice").hidden = false;
     $("download-progress").hidden = true;
-    if (hadFocus) $("download-likely").focus();
+    if (hadFocus) $("download-likely").focus({ preventScroll: true });
   }
 
   #createGroup({ title, formats }, known) {
