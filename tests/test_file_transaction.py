@@ -6,7 +6,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from like_windows import refuse_like_windows
 
+from isomer import files
 from isomer.errors import InputError
 from isomer.files import FileTransaction, atomic_path, remove_partial_files
 
@@ -16,7 +18,8 @@ LONG = "x" * 251 + ".mp4"
 def read_tree(folder: Path) -> dict[str, str | None]:
     """Return the content of all files below a folder, None for folders."""
     return {
-        str(path.relative_to(folder)): None if path.is_dir() else path.read_text() for path in sorted(folder.rglob("*"))
+        path.relative_to(folder).as_posix(): None if path.is_dir() else path.read_text()
+        for path in sorted(folder.rglob("*"))
     }
 
 
@@ -85,6 +88,22 @@ def test_conflict_changes_no_files(existing_files: Path) -> None:
     with pytest.raises(InputError, match=r"masks: cannot be written \(Is a directory\); choose another output"):
         write_with_conflict(existing_files)
     assert read_tree(existing_files) == {**before, "masks/9.png": None, "masks/9.png/in the way": None}
+
+
+@pytest.mark.usefixtures("with_and_without_links")
+def test_an_output_that_is_open_on_windows_changes_no_files(
+    existing_files: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def write() -> None:
+        with FileTransaction() as transaction:
+            for name in ("masks/0.png", "a.mp4"):
+                transaction.file(existing_files / name).write_text("new")
+
+    refuse_like_windows(monkeypatch)
+    monkeypatch.setattr(files, "_PAUSES", (0,))
+    with (existing_files / "a.mp4").open(), pytest.raises(InputError, match=r"a\.mp4: .* close the programs that"):
+        write()
+    assert [(existing_files / name).read_text() for name in ("masks/0.png", "a.mp4")] == ["old", "old"]
 
 
 def test_error_changes_no_files(existing_files: Path) -> None:
@@ -166,8 +185,9 @@ sys.stdin.read()
 """
 
 
-@pytest.mark.skipif(os.name == "nt", reason="locks would keep the file from being written")
 def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path) -> None:
+    if files.os.name == "nt":  # also under the stand-in
+        pytest.skip("locks would keep the file from being written")
     command = [sys.executable, "-c", WAITING_SCRIPT]
     with subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout is not None

@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from like_windows import refuse_like_windows
 
 from isomer.errors import InputError
 from isomer.files import FileTransaction, lock_folder
@@ -29,9 +30,12 @@ def watch_hidden_paths(monkeypatch: pytest.MonkeyPatch, before: Callable[[int], 
     monkeypatch.setattr(Path, "mkdir", make_watched)
 
 
-def test_only_one_process_holds_the_lock(tmp_path: Path) -> None:
+@pytest.mark.parametrize("is_windows", [False, True])
+def test_only_one_process_holds_the_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_windows: bool) -> None:
     """Threads release and take the lock at the same time; a lock on a removed file does not count."""
     holders: list[int] = []
+    if is_windows:
+        refuse_like_windows(monkeypatch)
 
     def enter(index: int) -> int:
         try:

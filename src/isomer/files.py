@@ -7,9 +7,10 @@ import glob
 import os
 import re
 import shutil
+import time
 import zlib
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -20,6 +21,8 @@ _T = TypeVar("_T")
 _ADDRESS = re.compile("[a-z][a-z0-9+.-]+:/", re.IGNORECASE)  # a `Path` has lost the second slash
 _ATTEMPTS = 10  # to create a folder and something in it, while other processes remove it
 _MAX_NAME = 200  # bytes of a file name that leave room for the additions of its hidden names; file systems allow 255
+_PAUSES = (0.001, 0.004, 0.015, 0.06, 0.25, 1)  # seconds between the attempts at a file that is open elsewhere
+_IN_USE = (5, 32)  # error codes of Windows for replacing an open file
 
 
 def local_path(path: str | Path) -> Path:
@@ -65,23 +68,60 @@ def _create_in(folder: Path, create: Callable[[], _T], resources: ExitStack) -> 
     raise AssertionError
 
 
+def retry_while_open(action: Callable[[], _T]) -> _T:
+    """Run an action on a file, for about a second if it is refused.
+
+    Windows replaces and removes no file that a reader or a virus scanner has open, and opens none that it replaces.
+    """
+    for pause in _PAUSES:
+        with suppress(PermissionError):
+            return action()
+        time.sleep(pause)
+    return action()
+
+
 @contextmanager
 def lock_folder(folder: Path) -> Iterator[None]:
     """Create a folder and lock it against other processes, with a hidden file in it; the lock ends with the process."""
-    lock = folder / ".isomer-lock"
     with ExitStack() as stack:
         try:
-            file = _create_in(folder, lambda: _open_locked(lock), stack)
+            is_locked = stack.enter_context(_hold(folder / ".isomer-lock"))
         except OSError as error:
             raise InputError(f"{folder}: cannot be written to ({error.strerror}); choose another output") from error
-        if file is None:
+        if not is_locked:
             raise InputError(f"{folder}: another process writes to it; wait for it, or choose another output")
-        try:
-            yield
-        finally:
-            with suppress(OSError):
-                lock.unlink()
-            os.close(file)
+        yield
+
+
+def lock_file(path: Path) -> AbstractContextManager[bool]:
+    """Lock a path by a hidden file beside it. The context gives False if another process has the lock.
+
+    Raises:
+        OSError: The folder cannot be created or written to (when the context begins).
+    """
+    return _hold(path.with_name(f"{_prefix(path)}lock"))
+
+
+@contextmanager
+def _hold(lock: Path) -> Iterator[bool]:
+    """Create and lock a file, and remove it at the end; yield False if another process has locked it."""
+    with ExitStack() as stack:
+        file = _create_in(lock.parent, lambda: _open_locked(lock), stack)
+        if file is not None:
+            stack.callback(_release, lock, file)
+        yield file is not None
+
+
+def _release(lock: Path, file: int) -> None:
+    """Remove and close a locked file, so that nobody can lock it in between."""
+    try:
+        lock.unlink()
+    except OSError:  # Windows removes no open file, so none either that the next process has locked by then
+        os.close(file)
+        with suppress(OSError):
+            lock.unlink()
+    else:
+        os.close(file)
 
 
 def _open_locked(path: Path) -> int | None:
@@ -137,6 +177,8 @@ def report_write_errors(path: Path) -> Iterator[None]:
         yield
     except OSError as error:
         remedy = "make room" if error.errno in (errno.ENOSPC, errno.EDQUOT) else "choose another output"
+        if getattr(error, "winerror", None) in _IN_USE:
+            remedy = f"close the programs that have it open, or {remedy}"
         raise InputError(f"{path}: cannot be written ({error.strerror or error}); {remedy}") from error
 
 
@@ -245,7 +287,7 @@ class FileTransaction:
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
         if os.path.lexists(path):
             self._back_up(path, output, undo)
-        hidden.replace(path)
+        retry_while_open(lambda: hidden.replace(path))
         undo.callback(path.replace, hidden)
 
     def _back_up(self, path: Path, output: Path, undo: ExitStack) -> None:
@@ -256,8 +298,13 @@ class FileTransaction:
         try:
             os.link(path, backup)
         except OSError:
-            path.rename(backup)
-        undo.callback(backup.replace, path)
+            retry_while_open(lambda: path.rename(backup))
+        undo.callback(_restore, backup, path)
+
+
+def _restore(backup: Path, path: Path) -> None:
+    if not os.path.lexists(path):  # else it was never replaced, perhaps because it is open
+        backup.replace(path)
 
 
 def remove_partial_files(path: Path) -> None:

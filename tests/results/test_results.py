@@ -5,6 +5,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from like_windows import refuse_like_windows
 
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
@@ -54,6 +55,16 @@ def test_frames_are_readable_while_later_ones_are_written(tmp_path: Path) -> Non
     reader = Results.open(tmp_path)
     assert (len(reader), reader.has_objects) == (1, False)
     assert np.array_equal(reader.main_maps[0], draw(1)[0])
+
+
+def test_a_writer_on_windows_waits_for_a_reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    refuse_like_windows(monkeypatch)
+    results = create(tmp_path)
+    with (tmp_path / "results.json").open() as reader:
+        monkeypatch.setattr("isomer.files.time.sleep", lambda _: reader.close())
+        correct(results, [0], 3)
+        assert reader.closed
+    assert state(Results.open(tmp_path)) == state(results)
 
 
 def test_corrections_change_their_frames_and_objects() -> None:

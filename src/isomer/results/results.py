@@ -20,7 +20,7 @@ import weakref
 import zipfile
 import zlib
 from bisect import bisect_right
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -32,6 +32,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError, brief, reason
+from isomer.files import retry_while_open
 from isomer.media.images.files import decode_gray, encode_image
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
@@ -116,7 +117,7 @@ class Results:
             self._release = weakref.finalize(self, shutil.rmtree, self._folder, ignore_errors=True)
         for name in (_MAPS, _MAIN, _LABELS, "corrections"):
             shutil.rmtree(self._folder / name, ignore_errors=True)
-        (self._folder / _STATE).unlink(missing_ok=True)
+        self._remove(_STATE)
         self._store(_FRAMES, b"")
 
     def _reset(self, root: Path | zipfile.Path, threshold: float) -> None:
@@ -157,7 +158,7 @@ class Results:
 
     def _load(self) -> None:
         if (self._root / _STATE).exists():  # before the frames, which are complete if it exists
-            state = json.loads((self._root / _STATE).read_bytes())
+            state = json.loads(retry_while_open((self._root / _STATE).read_bytes))
             self.threshold, self.cuts = float(state["threshold"]), [int(cut) for cut in state["cuts"]]
             self.steps, self.undone = ([Step.from_dict(step) for step in state[key]] for key in ("steps", "undone"))
             self.has_old_edges = "edges" not in state
@@ -276,6 +277,11 @@ class Results:
         self.cuts, self.steps = list(cuts), [Step(objects=list(objects.objects), is_complete=True)]
         self._store_state()
 
+    def rename_objects(self, names: Mapping[int, str | None]) -> None:
+        """Give the objects of some IDs other names in all steps; a copy or the next `commit` stores them."""
+        for step in (*self.steps, *self.undone):
+            step.objects = [replace(obj, name=names.get(obj.id, obj.name)) for obj in step.objects]
+
     def begin(self, correction: Correction) -> Step:
         """Begin the step of a correction; undone steps can no longer be restored."""
         self._describe_objects()
@@ -379,7 +385,7 @@ class Results:
 
     def _read_file(self, name: str) -> bytes:
         try:
-            return (self._root / name).read_bytes()
+            return retry_while_open((self._root / name).read_bytes)
         except (*_DAMAGE, KeyError) as error:
             raise InputError(f"{self._root / name}: missing or damaged; segment the video again") from error
 
@@ -401,7 +407,7 @@ class Results:
         self, number: int, position: int, values: NDArray[np.uint8], main_values: NDArray[np.uint8] | None
     ) -> None:
         if main_values is None or np.array_equal(values, main_values):
-            (self._folder / _file_name(number, _MAIN, position)).unlink(missing_ok=True)
+            self._remove(_file_name(number, _MAIN, position))
         else:
             self._store(_file_name(number, _MAIN, position), encode_image(main_values))
         self._store(_file_name(number, _MAPS, position), encode_image(values))  # last: readers look for this one
@@ -421,7 +427,10 @@ class Results:
         with self._report_full_disk():
             path.parent.mkdir(parents=True, exist_ok=True)
             partial_path.write_bytes(data)
-            partial_path.replace(path)
+            retry_while_open(lambda: partial_path.replace(path))
+
+    def _remove(self, name: str) -> None:
+        retry_while_open(lambda: (self._folder / name).unlink(missing_ok=True))
 
     @contextmanager
     def _report_full_disk(self) -> Iterator[None]:
