@@ -8,10 +8,11 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
-from PIL import Image
+from PIL import Image, ImageOps
 
 from isomer.errors import InputError
 from isomer.media.annotations.rle import decode_rle
+from isomer.media.images.files import read_alpha
 from isomer.objects.correction_parser import parse_corrections
 from isomer.objects.tracked_object import FrameTime
 
@@ -50,8 +51,24 @@ def test_all_objects_of_a_label_map_are_the_mask(kind: str, tmp_path: Path) -> N
     image.save(tmp_path / "mask.png")
     (correction,) = parse_corrections([FrameTime(0, 0.0)], mask=[f"{tmp_path / 'mask.png'}@0"], size=(64, 48))
     np.testing.assert_array_equal(decode_rle(**correction.mask) != 0, INSIDE != 0)
-    with pytest.raises(InputError, match="32x24 but the video is 64x36; give a mask of its shape"):
+    with pytest.warns(UserWarning, match="32x24 but the video is 64x36; the mask is stretched"):
         parse_corrections([FrameTime(0, 0.0)], mask=[f"{tmp_path / 'mask.png'}@0"], size=(64, 36))
+
+
+@pytest.mark.parametrize("orientation", range(1, 9))
+@pytest.mark.parametrize("kind", ["L.png", "P.png", "RGBA.png", "L.jpg", "RGBA.webp", "L.tiff"])
+def test_a_mask_is_turned_as_a_viewer_shows_it(kind: str, orientation: int, tmp_path: Path) -> None:
+    mode, path, exif = kind.partition(".")[0], tmp_path / kind, Image.Exif()
+    exif[0x0112] = orientation
+    image = Image.fromarray(np.dstack([NOISE, INSIDE]) if mode == "RGBA" else INSIDE).convert(mode)
+    image.save(path, exif=exif, lossless=True)
+    shown = Image.fromarray(INSIDE)
+    shown.info["exif"] = exif.tobytes()
+    expected = np.asarray(ImageOps.exif_transpose(shown))
+    (correction,) = parse_corrections([FrameTime(0, 0.0)], mask=[f"{path}@0"], size=expected.shape[::-1])
+    np.testing.assert_array_equal(decode_rle(**correction.mask) != 0, expected != 0)
+    if mode == "RGBA":
+        np.testing.assert_array_equal(read_alpha(path, expected.shape), expected)
 
 
 def test_an_index_after_the_last_frame_is_refused_with_the_first() -> None:

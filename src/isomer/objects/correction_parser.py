@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
@@ -88,7 +89,8 @@ def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
     mask = read_mask(Path(path), max_pixels)
     height, width = mask.shape
     if size and mask.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
-        raise InputError(f"{path}: {width}x{height} but the video is {size[0]}x{size[1]}; give a mask of its shape")
+        shapes = f"{width}x{height} but the video is {size[0]}x{size[1]}"
+        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=3)
     return encode_rle(mask.astype(np.uint8))
 
 

@@ -11,14 +11,14 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.media.images import png
-from isomer.media.images.files import MAX_PIXELS, decode_palette, decode_unchanged
+from isomer.media.images.files import MAX_PIXELS, decode_palette, decode_unchanged, turn_upright
 
 VOID = 255
 """Palette index that marks unknown pixels in some annotations."""
 
 
 class MaskImage(NamedTuple):
-    """Stored values of an image, neither rotated nor reduced to fewer bits."""
+    """Stored values of an image, upright and not reduced to fewer bits."""
 
     levels: NDArray[Any]  # gray [H, W] or BGR [H, W, 3], uint8 or uint16; palette indices if there is a palette
     alpha: NDArray[Any] | None = None  # alpha channel [H, W] of the same type; None for gray images and palettes
@@ -40,8 +40,8 @@ def decode_mask(data: bytes, path: str | Path, max_pixels: int = MAX_PIXELS) -> 
         indices = decode_palette(data, path, max_pixels)
         chunks = png.parse(data).chunks
         if not chunks.get(b"tRNS", b"")[1:VOID].strip(b"\xff"):
-            return MaskImage(indices, palette=chunks.get(b"PLTE", b""))
-    image = decode_unchanged(data, path, max_pixels)
+            return MaskImage(turn_upright(indices, data), palette=chunks.get(b"PLTE", b""))
+    image = turn_upright(decode_unchanged(data, path, max_pixels), data)
     if image.dtype not in (np.uint8, np.uint16):
         raise InputError(f"{path}: an image of {image.dtype}; a mask has 8 or 16 bits per channel; convert it")
     if image.ndim == 2:

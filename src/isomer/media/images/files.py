@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 import struct
 import warnings
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
@@ -37,7 +38,7 @@ MAX_PIXELS = VideoOptions.max_pixels
 
 _SLOW_FORMATS = FFMPEG_FORMATS | {"tiff"}
 _PNG_ALPHA = 4  # bit of the color type
-
+_ORIENTATION = 0x0112  # tag of EXIF
 
 _BITS = np.arange(22)[:, None] >> np.arange(3)  # bits of each index, shifted for red, green and blue
 DAVIS_PALETTE = np.repeat(np.arange(256, dtype=np.uint8)[:, None], 3, axis=1)
@@ -71,7 +72,8 @@ def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_P
             return None
     elif not _may_have_alpha(head):
         return None
-    stored = decode_unchanged(read_bytes(path), path, max_pixels)
+    data = read_bytes(path)
+    stored = turn_upright(decode_unchanged(data, path, max_pixels), data)
     if stored.shape != (*shape[:2], 4) or stored.dtype.kind != "u":
         return None
     alpha = np.ceil(stored[..., 3] / (np.iinfo(stored.dtype).max // 255)).astype(np.uint8)  # 0 only if it is hidden
@@ -125,6 +127,16 @@ def decode_gray(data: bytes, path: str | Path, max_pixels: int = MAX_PIXELS) -> 
 def decode_unchanged(data: bytes, path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[Any]:
     """Decode an image to uint8 or uint16, gray [H, W] or [H, W, channels] with blue first, not rotated."""
     return _decode(data, cv2.IMREAD_UNCHANGED, path, max_pixels)
+
+
+def turn_upright(image: NDArray[Any], data: bytes) -> NDArray[Any]:
+    """Turn the values of a PNG, JPEG or WebP, [H, W] or [H, W, channels], by the EXIF orientation in its data."""
+    orientation = _read_orientation(data)
+    if orientation not in range(2, 9):
+        return image
+    image = image.swapaxes(0, 1) if orientation > 4 else image
+    rows, columns = (-1 if orientation in mirrored else 1 for mirrored in ((3, 4, 7, 8), (2, 3, 6, 7)))
+    return np.ascontiguousarray(image[::rows, ::columns])
 
 
 def encode_image(image: NDArray[np.unsignedinteger[Any]], suffix: str = ".png") -> bytes:
@@ -267,6 +279,25 @@ def _may_be_turned(head: bytes) -> bool:
     """Whether an image may have an EXIF orientation, which WebP stores at the end and announces in its header."""
     is_extended_webp = head[8:16] == b"WEBPVP8X"
     return b"Exif\0" in head or b"eXIf" in head or (is_extended_webp and bool(head[20] & 0x08))
+
+
+def _read_orientation(data: bytes) -> Any:
+    """Return the EXIF orientation, 1 to 8 if it is valid."""
+    if not _may_be_turned(data):
+        return 1
+    from PIL import Image
+
+    exif = Image.Exif()
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # of damaged EXIF, which viewers ignore too
+        try:
+            if png.read_header(data):
+                exif.load(png.parse(data).chunks.get(b"eXIf", b""))
+            else:
+                exif.load(Image.open(BytesIO(data), formats=("JPEG", "WEBP")).info.get("exif", b""))
+            return exif.get(_ORIENTATION, 1)
+        except (OSError, SyntaxError, ValueError, struct.error):
+            return 1
 
 
 def _jpeg_size(head: bytes) -> tuple[int, int] | None:
