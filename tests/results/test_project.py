@@ -233,6 +233,17 @@ def test_a_painted_mask_replaces_the_mask_of_the_object(
     assert ((mask > 0) & (painted > 0)).sum() / ((mask > 0) | (painted > 0)).sum() > 0.9
 
 
+def test_a_mask_of_another_shape_is_stretched(project: Path, tmp_path: Path) -> None:
+    painted = np.zeros((256, 256), np.uint8)
+    painted[32:64, 160:224] = 255
+    write_image(tmp_path / "square.png", painted)
+    with pytest.warns(UserWarning, match=f"256x256 but the video is {WIDTH}x{HEIGHT}"):
+        assert main(["correct", str(project), "--mask", f"{tmp_path / 'square.png'}@10", "--object", "3", "-q"]) == 0
+    mask, expected = masks(project, keep=["3"])[10], np.zeros((HEIGHT, WIDTH), bool)
+    expected[HEIGHT // 8 : HEIGHT // 4, WIDTH * 5 // 8 : WIDTH * 7 // 8] = True
+    assert (mask & expected).sum() / (mask | expected).sum() > 0.85
+
+
 def test_an_empty_mask_means_that_no_object_is_visible(project: Path, tmp_path: Path) -> None:
     write_image(tmp_path / "black.png", np.zeros((10, 20), np.uint8))
     assert main(["correct", str(project), "--mask", f"{tmp_path / 'black.png'}@10", "-q"]) == 0
@@ -327,7 +338,7 @@ BROKEN = {
             corrections=[{"frame": 3, "mask": {"size": [60000] * 2, "counts": [60000**2]}}]
         )
     ),
-    "no such file": lambda project: project.write_text(project.read_text().replace('"clip"', '"clop"')),
+    "no such file": lambda project: project.with_name("clip").rename(project.with_name("clop")),
     "not the video of this project; restore the original file": lambda project: write_image(
         project.with_name("clip") / "x.png", np.zeros((192, 320), np.uint8)
     ),

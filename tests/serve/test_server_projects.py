@@ -12,6 +12,7 @@ import stand_ins
 from serving import Start, as_files, encode, encode_images, gray, job_folders, masks, submit, two_squares, unzip, wait
 
 from isomer import segment_video
+from isomer.pipeline import open_project
 from isomer.results.project import read_project
 
 CLICK = {"frame": 1, "remove": [[0.79, 0.36]]}  # on the right square
@@ -42,6 +43,18 @@ def test_a_project_has_the_masks_of_its_job_and_opens_again(
         np.testing.assert_array_equal(masks(client, again), expected)
     client.delete(f"/v1/jobs/{again['id']}/corrections/last")
     assert masks(client, again)[:, 46, 152].all()
+
+
+def test_the_project_of_a_video_with_a_long_name_finds_it(start: Start, clip: Path, tmp_path: Path) -> None:
+    client, video = start(stand_ins.segment_bright), tmp_path / "home" / ("\u732b" * 82 + ".mp4")
+    video.parent.mkdir()
+    video.write_bytes(clip.read_bytes())
+    job = wait(client, client.post("/v1/jobs", files={"video": (video.name, video.read_bytes())}).json())
+    for name, data in unzip(client.get(f"/v1/jobs/{job['id']}/project").content).items():
+        video.with_name(name).write_bytes(data)
+    (project,) = video.parent.glob("*.json")
+    with open_project(project) as opened:
+        assert opened.frames.path == video
 
 
 def test_a_bad_project_is_refused_at_once(start: Start, clip: Path, tmp_path: Path) -> None:

@@ -205,6 +205,7 @@ def test_an_unknown_quality_is_refused(start: Start, clip: Path, tmp_path: Path)
         (".mp4", "video.mp4"),
         ("..", "video.."),
         (".a.mp4", ".a.mp4"),
+        ("9.15\u202fAM\u202e\x1b.mov", "9.15\u202fAM.mov"),
         ("a" * 200 + ".mp4", "a" * 100 + "…" + "a" * 15 + ".mp4"),
     ],
 )

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import argparse
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from isomer.cli._arguments import (
     Bounded,
@@ -19,7 +20,12 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.errors import InputError
+from isomer.files import local_path
 from isomer.options import VideoOptions
+
+if TYPE_CHECKING:
+    from isomer.objects.corrections import Correction
+    from isomer.results.project import Project
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -45,37 +51,44 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Add the corrections to the project file."""
-    from isomer.media import open_frames
-    from isomer.objects.correction_parser import parse_corrections
     from isomer.pipeline import add_corrections, find_objects
-    from isomer.results.project import SUFFIX, is_project, read_project
+    from isomer.results.project import SUFFIX, find_video, is_project, lock_project, read_project
 
     options, progress = parse_options(VideoOptions, arguments), not arguments.quiet
-    video = arguments.project
-    if not is_project(video) and video.suffix != ".json":
+    path = video = local_path(arguments.project)
+    if is_video := not is_project(video) and video.suffix != ".json":
         video = video if video.name not in ("", "..") else video.resolve()
-        arguments.project = video.with_name((video.name if video.is_dir() else video.stem) + SUFFIX)
-        if not arguments.project.exists() and not arguments.undo:
-            find_objects(video, options, arguments.project, progress=progress)
-        elif (video.parent / read_project(arguments.project).video).resolve() != video.resolve():
-            raise InputError(f"{arguments.project}: is the project of another video; rename it, or give a project file")
-    before = read_project(arguments.project)
-    texts = {name: getattr(arguments, name) for name in ("add", "remove", "box", "mask", "redraw")}
-    source = open_frames(arguments.project.parent / before.video, options.max_pixels, fps=before.options.fps)
-    corrections = parse_corrections(
-        before.frame_times,
-        **texts,
-        object_id=arguments.object,
-        size=before.size,
-        max_pixels=options.max_pixels,
-        source=source,
-    )
-    project = add_corrections(arguments.project, corrections, undo=arguments.undo, options=options, progress=progress)
+        path = video.with_name((video.name if video.is_dir() else video.stem) + SUFFIX)
+    with lock_project(path):  # from the question whether it exists
+        if is_video and not path.exists() and not arguments.undo:
+            find_objects(video, options, path, progress=progress)
+        before = read_project(path)
+        project_video = find_video(path, before)
+        if is_video and project_video.resolve() != video.resolve():
+            raise InputError(f"{path}: is the project of another video; rename it, or give a project file")
+        corrections = _parse_corrections(arguments, before, project_video, options.max_pixels)
+        project = add_corrections(path, corrections, undo=arguments.undo, options=options, progress=progress)
     count = len(project.corrections)
     text = f"{count} correction{'s' * (count != 1)}"
     object_ids = {*(obj.id for obj in before.objects), *(correction.object_id for correction in before.corrections)}
     if arguments.object not in {None, *object_ids}:
         text += f"; object {arguments.object} is new"
-    print_result(arguments, f"{arguments.project}: {text}", project=arguments.project, corrections=count)
-    print_next_step(arguments, "to write the video", "isomer", "segment", arguments.project)
+    print_result(arguments, f"{path}: {text}", project=path, corrections=count)
+    print_next_step(arguments, "to write the video", "isomer", "segment", path)
     return 0
+
+
+def _parse_corrections(
+    arguments: argparse.Namespace, project: Project, video: Path, max_pixels: int
+) -> list[Correction]:
+    from isomer.media import open_frames
+    from isomer.objects.correction_parser import parse_corrections
+
+    return parse_corrections(
+        project.frame_times,
+        **{name: getattr(arguments, name) for name in ("add", "remove", "box", "mask", "redraw")},
+        object_id=arguments.object,
+        size=project.size,
+        max_pixels=max_pixels,
+        source=open_frames(video, max_pixels, fps=project.options.fps),
+    )

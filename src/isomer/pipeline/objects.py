@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import nullcontext
 from pathlib import Path
 
 from isomer.errors import InputError
@@ -14,7 +15,7 @@ from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
 from isomer.pipeline.projects import open_project, refuse_other_results
 from isomer.pipeline.store import create_results
-from isomer.results.project import SUFFIX, is_project, read_project, save_project
+from isomer.results.project import SUFFIX, is_project, lock_project, read_project, save_project
 
 
 def find_objects(
@@ -51,7 +52,8 @@ def find_objects(
             return opened.results.objects.objects
     source = open_frames(video, options.max_pixels, fps=options.fps)
     frames = select_frames(source, options.stride, options.start, options.end)
-    with create_results(frames, options, progress) as results:
+    lock = nullcontext() if out is None else lock_project(Path(out))
+    with lock, create_results(frames, options, progress) as results:
         if sheet is not None:
             write_image(sheet, contact_sheet(results.objects, frames))
         if out is not None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import logging
 import shutil
 import warnings
 from collections.abc import Iterator, Sequence
@@ -21,9 +22,9 @@ from isomer.media.annotations.pairing import pair_with_video
 from isomer.media.annotations.source import open_masks
 from isomer.media.labels import resize_labels
 from isomer.media.reading.sampling import SampledFrames
-from isomer.object_selector import list_names
+from isomer.object_selector import list_names, parse_time
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import FrameTime, objects_in
+from isomer.objects.tracked_object import FrameTime, TrackedObject, objects_in
 from isomer.objects.video_objects import VideoObjects, tracking_size
 from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
@@ -33,16 +34,19 @@ from isomer.results.project import (
     SUFFIX,
     Project,
     default_project_path,
-    is_same_video,
+    find_video,
+    lock_project,
     read_project,
     save_project,
-    write_project_files,
 )
+from isomer.results.project_video import is_same_video
 from isomer.spool import Spool, probability_to_uint8
 
 # These options do not change the stored results: they choose the hardware, or edges, which are refined again.
 _CHANGEABLE = ("backend", "device", "batch", "ahead", "edges")
 _FIXED = (*(name for name in get_options(SegmenterOptions) if name not in _CHANGEABLE), "stride", "start", "end")
+
+_log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
@@ -80,15 +84,17 @@ def open_project(
     project = read_project(path)
     _check_weights(options, project)
     refuse_other_results(options, project, _FIXED)
-    frames = _open_video(video or path.parent / project.video, project, options, image16)
+    frames = _open_video(video or _locate_video(path, project), project, options, image16)
     with _open_results(path, project, frames, progress) as stored:
         if _count_common(stored, project) == len(project.corrections) == len(stored.corrections):
             yield OpenProject(project, frames, stored)
             return
         with _apply(project, stored, frames, options, progress) as results:
-            # In a read-only folder they are tracked again the next time.
-            with suppress(InputError), FileTransaction() as transaction, report_write_errors(path):
-                results.save(transaction.file(default_project_path(path)))
+            stored.close()  # Windows replaces no open file
+            # In a read-only folder, or if the project has changed meanwhile, they are tracked again the next time.
+            with suppress(InputError), lock_project(path), FileTransaction() as transaction, report_write_errors(path):
+                if read_project(path) == project:
+                    results.save(transaction.file(default_project_path(path)))
             yield OpenProject(project, frames, results)
 
 
@@ -113,30 +119,45 @@ def add_corrections(
         The changed project.
 
     Raises:
-        InputError: There is no correction to undo, a frame is not in the project, or a file cannot be read or written.
+        InputError: There is no correction to undo, a frame is not in the project, a file cannot be read or written,
+            or another command or an editor changes the corrections meanwhile.
         ArgumentError: A correction has the ID of no object and not the next free one.
     """
     path, options = Path(path), options or VideoOptions()
-    before = read_project(path)
-    _check_weights(options, before)
-    if undo and not before.corrections:
-        raise InputError(f"{path}: has no correction to undo")
-    kept = before.corrections[:-1] if undo else before.corrections
-    try:
-        project = before.with_corrections((*kept, *corrections))
-    except ValueError as error:
-        raise InputError(f"{path}: {error}") from None
-    frames = _open_video(path.parent / project.video, project, options)
-    with (
-        _open_results(path, before, frames, progress) as stored,
-        _apply(project, stored, frames, options, progress, new=len(kept)) as results,
-        FileTransaction() as transaction,
-    ):
-        stored.close()  # Windows replaces no open file
-        backup = _back_up(path, transaction) if before.format == 1 else None
-        write_project_files(path, project, results, transaction)
+    with lock_project(path):
+        before = read_project(path)
+        _check_weights(options, before)
+        if undo and not before.corrections:
+            raise InputError(f"{path}: has no correction to undo")
+        kept = before.corrections[:-1] if undo else before.corrections
+        try:
+            project = before.with_corrections((*kept, *corrections))
+        except ValueError as error:
+            raise InputError(f"{path}: {error}") from None
+        frames = _open_video(_locate_video(path, project), project, options)
+        with (
+            _open_results(path, before, frames, progress) as stored,
+            _apply(project, stored, frames, options, progress, new=len(kept)) as results,
+            FileTransaction() as transaction,
+        ):
+            stored.close()  # Windows replaces no open file
+            backup = _back_up(path, transaction) if before.format == 1 else None
+            with report_write_errors(path):
+                results.save(transaction.file(default_project_path(path)))
+                project = _read_edits(path, before).with_corrections(project.corrections)  # as late as possible
+                transaction.file(path).write_text(project.to_json(), encoding="utf-8")
     if backup:
         warnings.warn(f"{path}: now has format 2; earlier versions of Isomer open {backup.name}", stacklevel=2)
+    return project
+
+
+def _read_edits(path: Path, before: Project) -> Project:
+    """Read a project file again, since editors heed no lock; raise an error if it no longer fits what was tracked."""
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # the first reading has given them
+        project = read_project(path)
+    if any(getattr(project, name) != getattr(before, name) for name in ("corrections", "frame_times", "sample")):
+        raise InputError(f"{path}: was changed meanwhile, and stays as it is; run the command again")
     return project
 
 
@@ -152,7 +173,7 @@ def create_project_from_masks(
     The masks are those of all frames or of an excerpt. Objects keep their IDs; masks without IDs get some.
     """
     source = open_frames(video, options.max_pixels, fps=fps)
-    with Results(threshold=options.threshold) as results, Spool(np.uint8) as labels:
+    with lock_project(Path(out)), Results(threshold=options.threshold) as results, Spool(np.uint8) as labels:
         with warnings.catch_warnings():
             warnings.filterwarnings("ignore", ".*the others are left out")  # gaps are refused below
             for frame in pair_with_video(open_masks(masks, source.fps, options.max_pixels), source, allow_gaps=True):
@@ -187,7 +208,8 @@ def _check_weights(options: VideoOptions, project: Project) -> None:
     if options.commercial and not project.options.commercial:
         problem = "the project was made without it; create it again with isomer objects --commercial"
         raise ArgumentError("commercial", "", problem)
-    if not project.options.uses_detector and options.uses_detector:
+    has_names = project.options.uses_detector or any(obj.name for obj in project.objects)
+    if options.uses_detector and not has_names:
         argument = next((name for name in ("keep", "drop") if list_names(getattr(options, name))), "names")
         raise ArgumentError(argument, "", "the project has no names; create it again with isomer objects --names")
 
@@ -211,17 +233,26 @@ class _ProjectFrames(SampledFrames):
             )
 
 
+def _locate_video(path: Path, project: Project) -> Path:
+    video = find_video(path, project)
+    if video.name != Path(project.video).name:
+        _log.info("%s: its video is now %s", path, video)
+    return video
+
+
 def _open_video(video: Path, project: Project, options: VideoOptions, image16: bool = False) -> FrameSource:
     fps = options.fps or project.options.fps
     source = open_frames(video, options.max_pixels, fps=fps, audio=options.audio, deep=image16)
     if source.size != project.size or not is_same_video(video, project.sample):
         raise InputError(f"{video}: not the video of this project; restore the original file")
     frames = _ProjectFrames(source, project)
-    first = project.frame_times[0].index
-    if project.options.start is not None and next(SampledFrames.__iter__(frames)).index != first:
-        # Earlier versions left out the frame that is shown at the time of the start.
-        return _ProjectFrames(source, replace(project, options=replace(project.options, start=first)))
-    return frames
+    start, first = project.options.start, project.frame_times[0].index
+    if start is None or not (offset := next(SampledFrames.__iter__(frames)).index - first):
+        return frames
+    # Earlier versions left out the frame that is shown at the time of the start.
+    if project.format > 1 and (abs(offset) > 1 or parse_time(str(start)).is_index):
+        raise InputError(f'{video}: its project begins with frame {first}, not at {start}; restore "start" there')
+    return _ProjectFrames(source, replace(project, options=replace(project.options, start=first)))
 
 
 def _open_results(path: Path, project: Project, frames: FrameSource, progress: bool) -> Results:
@@ -230,10 +261,26 @@ def _open_results(path: Path, project: Project, frames: FrameSource, progress: b
 
         return open_old_project(path, project, frames, progress)
     results = Results.open(default_project_path(path))
-    if not results.has_objects or tuple(results.frame_times) != project.frame_times:
+    try:
+        if not results.has_objects or tuple(results.frame_times) != project.frame_times:
+            zip_path = default_project_path(path)
+            raise InputError(f"{zip_path}: has other frames than {path.name}; restore the original files")
+        results.rename_objects(_find_new_names(path, project.objects, results.steps[0].objects))
+    except InputError:
         results.close()
-        raise InputError(f"{default_project_path(path)}: has other frames than {path.name}; restore the original files")
+        raise
     return results
+
+
+def _find_new_names(
+    path: Path, listed: Sequence[TrackedObject], stored: Sequence[TrackedObject]
+) -> dict[int, str | None]:
+    """Return the names that were edited in a project file, by object ID; all else describes the masks, and is fixed."""
+    listed, stored = (sorted(objects, key=lambda obj: obj.id) for objects in (listed, stored))
+    if [replace(obj, name=None) for obj in listed] != [replace(obj, name=None) for obj in stored]:
+        remedy = 'undo the edit or delete the key, and use "drop" or a correction'
+        raise InputError(f'{path}: in "objects" only "category" can change; {remedy}')
+    return {new.id: new.name for new, old in zip(listed, stored, strict=True) if new.name != old.name}
 
 
 def _count_common(results: Results, project: Project) -> int:

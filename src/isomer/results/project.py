@@ -6,21 +6,26 @@ A project is two files side by side. `clip.isomer.json` is small and may be edit
 
 from __future__ import annotations
 
-import hashlib
 import json
+import os
 import warnings
-from collections.abc import Collection, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from isomer.errors import InputError, brief, suggestion
-from isomer.files import FileTransaction, report_write_errors
+from isomer.files import FileTransaction, lock_file, report_write_errors
 from isomer.formats import PROJECT, PROJECT_FILE
 from isomer.media import FrameSource
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject
 from isomer.options import VideoOptions
+from isomer.results.project_video import describe_location, fingerprint, search_video
 from isomer.results.results import Results
 
 SUFFIX = ".isomer.json"
@@ -28,9 +33,9 @@ SUFFIX = ".isomer.json"
 _MAX_FILE_BYTES = 2**26  # size of a project file, which limits memory
 _MAX_CORRECTIONS = 1000  # of a project; each one that its zip lacks is tracked
 _MAX_POINTS = 256  # of a correction
-_SAMPLE_BYTES = 2**16  # bytes at the start and at the end of a video that its fingerprint covers
 _OPTIONAL = ("start", "end", "fps", "crop", "names", "commercial")  # options that are in the file only if given
-_SYSTEM_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")  # that file managers put into a folder of frames
+
+_locked: ContextVar[tuple[Path, ...]] = ContextVar("locked", default=())  # projects that this thread has locked
 
 
 @dataclass(frozen=True)
@@ -45,6 +50,7 @@ class Project:
     objects: tuple[TrackedObject, ...]  # objects of the video, without corrections
     corrections: tuple[Correction, ...] = ()  # corrections in the order in which they are applied
     format: int = PROJECT.number  # format of the results in the zip
+    absolute_video: str | None = None  # path of a video outside the folder, for a project that is moved alone
 
     def completed(self, options: VideoOptions) -> VideoOptions:
         """Return the options, with values of the project where they have defaults."""
@@ -79,6 +85,7 @@ class Project:
             **PROJECT_FILE.stamp,
             **(PROJECT.stamp if self.format > 1 else {}),
             "video": self.video,
+            **({"absolute_video": self.absolute_video} if self.absolute_video else {}),
             "size": self.size,
             "sample": self.sample,
             "threshold": options.threshold,
@@ -114,6 +121,7 @@ class Project:
             options=options,
             frame_times=tuple(FrameTime(int(index), float(time)) for index, time in content["moments"]),
             objects=tuple(TrackedObject.from_dict(obj) for obj in content["objects"]),
+            absolute_video=str(content["absolute_video"]) if "absolute_video" in content else None,
         )
         corrections = [Correction.from_dict(correction, holds=False) for correction in content["corrections"]]
         if content.get(PROJECT.key, 1) == 1:  # which skipped corrections of other frames
@@ -145,7 +153,9 @@ def read_project(path: str | Path) -> Project:
     try:
         with path.open("rb") as file:
             data = file.read(_MAX_FILE_BYTES + 1)
-        content = json.loads(data) if len(data) <= _MAX_FILE_BYTES else None
+        content = json.loads(data, object_pairs_hook=partial(_to_dict, path)) if len(data) <= _MAX_FILE_BYTES else None
+    except InputError:
+        raise
     except OSError as error:
         raise InputError(f"{path}: cannot be read ({error.strerror}); check the path") from error
     except UnicodeDecodeError as error:  # for instance the video itself
@@ -158,20 +168,50 @@ def read_project(path: str | Path) -> Project:
         raise InputError(f'{path}: not a project file (no "{PROJECT_FILE.key}"); create one with isomer objects -o')
     PROJECT_FILE.check(path, content)
     PROJECT.check(path, content)
+    if "objects" not in content and content.get(PROJECT.key, 1) > 1:  # the way back from an edit that is refused
+        with Results.open(default_project_path(path)) as results:
+            content["objects"] = [obj.to_dict() for step in results.steps[:1] for obj in step.objects]
     try:
         project = Project.from_dict(content)
     except (AttributeError, KeyError, OverflowError, TypeError, ValueError) as error:
         problem = f'no "{error.args[0]}"' if isinstance(error, KeyError) else brief(error)
         raise InputError(f"{path}: invalid project file ({problem}); fix it or create it again") from error
     known = project.to_dict()
-    _check_keys(path, content, {*known, *_OPTIONAL, PROJECT.key})
+    _check_keys(path, content, {*known, *_OPTIONAL, PROJECT.key, "absolute_video"})
     for obj, known_obj in zip(content["objects"], known["objects"], strict=True):
-        _check_keys(path, obj, known_obj)
+        _check_keys(path, obj, {*known_obj, "category"})
     for correction in content["corrections"]:
-        _check_keys(path, correction, {*Correction(0).to_dict(), "redraw", "detail", "follows"})
+        _check_keys(path, correction, {*Correction(0).to_dict(), "redraw", "detail", "follows", "meaning"})
     if "\\" in project.video and not (path.parent / project.video).exists():  # earlier versions on Windows
         return replace(project, video=project.video.replace("\\", "/"))
     return project
+
+
+def find_video(path: Path, project: Project) -> Path:
+    """Return the video of the project file at `path`, also if it was moved or renamed; else the path in the file."""
+    stated = path.parent / project.video
+    if os.path.exists(stated):  # noqa: PTH110 (`Path.exists` raises an error for a name that is too long)
+        return stated.parent.resolve() / stated.name if project.video.startswith("../") else stated
+    stored_paths = [project.video, *filter(None, [project.absolute_video])]
+    return search_video(path.parent, stored_paths, path.name.removesuffix(SUFFIX), project.sample) or stated
+
+
+@contextmanager
+def lock_project(path: Path) -> Iterator[None]:
+    """Keep other commands and threads from changing a project; this thread may lock it again.
+
+    Raises:
+        InputError: Another one has the lock, or the project cannot be written.
+    """
+    with ExitStack() as stack:
+        if path not in _locked.get():
+            with report_write_errors(path):
+                with suppress(FileNotFoundError):
+                    path.lstat()  # a name that is too long is refused before the work
+                if not stack.enter_context(lock_file(path)):
+                    raise InputError(f"{path}: another command is changing it; try again when that has ended")
+            stack.callback(_locked.reset, _locked.set((*_locked.get(), path)))
+        yield
 
 
 def save_project(
@@ -179,8 +219,10 @@ def save_project(
 ) -> Project:
     """Write a project with the results of a source; `video` is the path to store, by default that of the source."""
     texts: dict[str, Any] = {name: str(value) for name in ("fps", "crop") if (value := getattr(options, name))}
+    video, absolute_video = (video, None) if video else describe_location(source.path, path.parent)
     project = Project(
-        video=video or _relative_path(source.path, path.parent),
+        video=video,
+        absolute_video=absolute_video,
         size=source.size,
         sample=fingerprint(source.path),
         options=replace(options, **texts),
@@ -188,52 +230,18 @@ def save_project(
         objects=tuple(results.steps[0].objects),
         corrections=tuple(results.corrections),
     )
-    with FileTransaction() as transaction:
-        write_project_files(path, project, results, transaction)
+    with lock_project(path), FileTransaction() as transaction, report_write_errors(path):
+        transaction.file(path).write_text(project.to_json(), encoding="utf-8")
+        results.save(transaction.file(default_project_path(path)))
     return project
 
 
-def write_project_files(path: Path, project: Project, results: Results, transaction: FileTransaction) -> None:
-    """Write the project file and its zip."""
-    with report_write_errors(path):
-        transaction.file(path).write_text(project.to_json(), encoding="utf-8")
-        results.save(transaction.file(default_project_path(path)))
-
-
-def fingerprint(video: Path) -> str:
-    """Return the SHA-256 of the size, the start and the end of a video file, or of the file names in a folder."""
-    if video.is_dir():
-        return _hash_names([file.name for file in video.iterdir() if not _is_system_file(file.name)])
-    with video.open("rb") as file:
-        start, size = file.read(_SAMPLE_BYTES), file.seek(0, 2)
-        file.seek(max(0, size - _SAMPLE_BYTES))
-        return hashlib.sha256(start + str(size).encode() + file.read()).hexdigest()
-
-
-def is_same_video(video: Path, sample: str) -> bool:
-    """Return whether a video has a fingerprint; that of an earlier version covers the files of file managers too."""
-    if fingerprint(video) == sample:
-        return True
-    names = [file.name for file in video.iterdir()] if video.is_dir() else []
-    frames = [name for name in names if not _is_system_file(name)]
-    return sample in map(_hash_names, [names, *([*frames, name] for name in _SYSTEM_FILES)])
-
-
-def _is_system_file(name: str) -> bool:
-    return name.startswith(".") or name in _SYSTEM_FILES
-
-
-def _hash_names(names: Sequence[str]) -> str:
-    return hashlib.sha256("\n".join(sorted(names)).encode(errors="surrogateescape")).hexdigest()
-
-
-def _relative_path(video: Path, folder: Path) -> str:
-    """Return the path of a video relative to a folder, or the absolute path if the video is not below the folder.
-
-    A link keeps its name, which is also that of the outputs.
-    """
-    video, folder = video.parent.resolve() / video.name, folder.resolve()
-    return (video.relative_to(folder) if video.is_relative_to(folder) else video).as_posix()
+def _to_dict(path: Path, entries: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Return an object of JSON, whose parser would drop all but the last value of a key."""
+    for key, count in Counter(key for key, _ in entries).items():
+        if count > 1:
+            raise InputError(f"{path}: has the key {json.dumps(brief(key))} twice; keep one")
+    return dict(entries)
 
 
 def _check_keys(path: Path, entries: dict[str, Any], known: Collection[str]) -> None:

@@ -16,7 +16,8 @@ from isomer.options import VideoOptions
 from isomer.pipeline import open_project
 from isomer.results import Results
 from isomer.results.job import job_results
-from isomer.results.project import SUFFIX, default_project_path, is_same_video, read_project, save_project
+from isomer.results.project import SUFFIX, default_project_path, read_project, save_project
+from isomer.results.project_video import is_same_video
 from isomer.serve.jobs import CORRECTIONS, PROJECT_FILES, RANGE
 from isomer.serve.options import Limits
 from isomer.serve.source import open_upload, read_stated

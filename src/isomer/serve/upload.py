@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import unicodedata
 from collections.abc import AsyncIterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -24,6 +25,8 @@ _IMAGE_SUFFIXES = {b"\x89PNG\r\n\x1a\n": ".png", b"\xff\xd8\xff": ".jpg"}
 _SIGNATURE_BYTES = 8  # maximum length of these first bytes
 _MAX_PROJECT_FILES = 2
 _MAX_NAME = 120  # maximum number of characters of a displayed name
+_MAX_NAME_BYTES = 200  # of the same in UTF-8: downloads are named after it, and file systems allow 255
+_JOINERS = "\u200c\u200d"  # invisible, but part of Persian words and of emoji
 _STALL_SECONDS = 30  # maximum time without data, after which the client seems to be gone
 
 
@@ -208,10 +211,18 @@ def _create_display_name(file_name: bytes) -> str:
     """Return the name of an uploaded file for display, without its folders; a long one loses its middle."""
     text = file_name.decode("utf-8", "replace").replace("\\", "/").rpartition("/")[2]
     text = text.replace("%22", '"')  # browsers escape the quotation mark in forms
-    text = "".join(character for character in text if character.isprintable())
-    if len(text) > _MAX_NAME:
-        text = f"{text[: _MAX_NAME - 20]}…{text[-19:]}"
+    text = "".join(character for character in text if _is_harmless(character))
+    if len(text) > _MAX_NAME or len(text.encode()) > _MAX_NAME_BYTES:
+        end = f"…{text[-19:]}"
+        text = (
+            text[: _MAX_NAME - len(end)].encode()[: _MAX_NAME_BYTES - len(end.encode())].decode(errors="ignore") + end
+        )
     return text if text.strip(".") and not (text[0] == "." and text.count(".") == 1) else f"video{text}"
+
+
+def _is_harmless(character: str) -> bool:
+    """Whether a character is printable or a space, unlike those that control terminals or the direction of text."""
+    return character.isprintable() or unicodedata.category(character) == "Zs" or character in _JOINERS
 
 
 def _too_large(limits: Limits) -> HTTPException:

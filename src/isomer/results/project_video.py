@@ -1,0 +1,109 @@
+"""The video of a project: its fingerprint, its stored paths, and the search for it after a move."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import unicodedata
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path, PurePosixPath
+
+_SAMPLE_BYTES = 2**16  # bytes at the start and at the end of a video that its fingerprint covers
+_SYSTEM_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")  # that file managers put into a folder of frames
+_MAX_DEPTH = 32  # parts of a stored path that is searched for, which limits the time
+
+
+def fingerprint(video: Path) -> str:
+    """Return the SHA-256 of the size, the start and the end of a video file, or of the file names in a folder."""
+    if video.is_dir():
+        return _hash_names([file.name for file in video.iterdir() if not _is_system_file(file.name)])
+    with video.open("rb") as file:
+        start, size = file.read(_SAMPLE_BYTES), file.seek(0, 2)
+        file.seek(max(0, size - _SAMPLE_BYTES))
+        return hashlib.sha256(start + str(size).encode() + file.read()).hexdigest()
+
+
+def is_same_video(video: Path, sample: str) -> bool:
+    """Return whether a video has a fingerprint; that of an earlier version covers the files of file managers too."""
+    if not video.is_dir():
+        return fingerprint(video) == sample
+    names = [file.name for file in video.iterdir()]
+    frames = [name for name in names if not _is_system_file(name)]
+    spellings = [frames, *([unicodedata.normalize(form, name) for name in frames] for form in ("NFC", "NFD"))]
+    return sample in map(_hash_names, [*spellings, names, *([*frames, name] for name in _SYSTEM_FILES)])
+
+
+def describe_location(video: Path, folder: Path) -> tuple[str, str | None]:
+    """Return the path of a video relative to a folder and, if the video is not below the folder, its absolute path.
+
+    The first holds if both are moved, the second if the project is moved alone. A link keeps its name, which is also
+    that of the outputs.
+    """
+    video, folder = video.parent.resolve() / video.name, folder.resolve()
+    if video.is_relative_to(folder):
+        return video.relative_to(folder).as_posix(), None
+    if video.anchor != folder.anchor:  # Windows has no relative path to another drive
+        return video.as_posix(), None
+    return Path(os.path.relpath(video, folder)).as_posix(), video.as_posix()
+
+
+def search_video(folder: Path, stored_paths: Sequence[str], stem: str, sample: str) -> Path | None:
+    """Return the video with a fingerprint at one of its stored paths or near the project; None if it is not found.
+
+    Args:
+        folder: Folder of the project file.
+        stored_paths: Paths of the video, absolute or relative to the folder.
+        stem: Name of the project file without its suffix.
+        sample: Fingerprint of the video.
+    """
+    for candidate in _list_candidates(folder, stored_paths, stem):
+        with suppress(OSError, ValueError):  # ValueError: a name that no file can have
+            if (candidate.is_file() or candidate.is_dir()) and is_same_video(candidate, sample):
+                return candidate
+    return None
+
+
+def _list_candidates(folder: Path, stored_paths: Sequence[str], stem: str) -> Iterator[Path]:
+    """Yield the places of a video, the likeliest first."""
+    if any(len(Path(path).parts) > _MAX_DEPTH for path in stored_paths):
+        return
+    places = [_match_spelling(folder / path) for path in stored_paths]
+    yield from places
+    parts = PurePosixPath(stored_paths[-1]).parts
+    bases = folder.resolve(), *folder.resolve().parents[:2]
+    for start in range(1, len(parts)):  # an absolute path, whose beginning has changed for the project too
+        moved = [_match_spelling(base.joinpath(*parts[start:])) for base in bases]
+        yield from moved
+        places += moved if start < len(parts) - 1 else []  # the folders above the project may have anything
+    # Folders of frames often have the same fingerprint, such as those of a video and of its masks: their name counts.
+    for parent in dict.fromkeys([places[0].parent, folder, *(place.parent for place in places)]):
+        entries = sorted(_list_folder(parent), key=lambda entry: entry.stem != stem)
+        yield from (entry for entry in entries if entry.name == stem or not os.path.isdir(entry))  # noqa: PTH112
+
+
+def _match_spelling(path: Path) -> Path:
+    """Return a path as it is spelled on disk: macOS and Windows ignore case, and macOS how accents are encoded."""
+    if os.path.lexists(path) or path == path.parent:
+        return path
+    parent = _match_spelling(path.parent)
+    return next((entry for entry in _list_folder(parent) if _fold(entry.name) == _fold(path.name)), parent / path.name)
+
+
+def _list_folder(folder: Path) -> list[Path]:
+    try:
+        return sorted(folder.iterdir())
+    except (OSError, ValueError):
+        return []
+
+
+def _fold(name: str) -> str:
+    return unicodedata.normalize("NFD", name).casefold()
+
+
+def _is_system_file(name: str) -> bool:
+    return name.startswith(".") or name in _SYSTEM_FILES
+
+
+def _hash_names(names: Sequence[str]) -> str:
+    return hashlib.sha256("\n".join(sorted(names)).encode(errors="surrogateescape")).hexdigest()
