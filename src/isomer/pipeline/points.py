@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
 from isomer.errors import ArgumentError
-from isomer.media import Frame
-from isomer.object_selector import FramePoint, format_point, parse_point, parse_selector
+from isomer.media import Frame, FrameSource
+from isomer.media.reading.sampling import resolve_timecode
+from isomer.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.pipeline.store import finish_tracking, open_session
@@ -34,6 +35,15 @@ def check_location(at: Location, options: VideoOptions) -> None:
 def has_points(options: VideoOptions) -> bool:
     """Return whether `keep` or `drop` has a point."""
     return any(isinstance(parse_selector(str(selector)), FramePoint) for selector in (*options.keep, *options.drop))
+
+
+def resolve_points(name: str, selectors: Sequence[str | int], frames: FrameSource) -> Sequence[str | int]:
+    """Return the values of an argument with fractions and frame indices in place of pixels and timecodes."""
+    try:
+        resolved = (resolve_timecode(str(text), frames) if "@" in str(text) else text for text in selectors)
+        return tuple(to_fractions(selector, frames.size) for selector in resolved)
+    except ValueError as error:
+        raise ArgumentError(name, " ".join(map(str, selectors)), str(error)) from None
 
 
 def select_at_points(

@@ -12,14 +12,14 @@ from typing import TYPE_CHECKING
 
 from isomer.errors import ArgumentError
 from isomer.flow import FlowEstimator
-from isomer.media import FrameSource, find_format, open_frames, output_paths
-from isomer.media.reading.sampling import resolve_timecode, select_frames
+from isomer.media import find_format, open_frames, output_paths
+from isomer.media.reading.sampling import select_frames
 from isomer.media.writing.formats import warn_unused_options
-from isomer.object_selector import format_point, to_fractions
+from isomer.object_selector import format_point
 from isomer.option_group import document_options
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import choose_formats, read_results, segment_frames, write_outputs
-from isomer.pipeline.points import Location, check_location, has_points, select_at_points
+from isomer.pipeline.points import Location, check_location, has_points, resolve_points, select_at_points
 from isomer.pipeline.projects import open_project
 from isomer.results import Results
 from isomer.results.project import is_project
@@ -128,11 +128,11 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
             frames = select_frames(source, stride, start, end)
-        keep, drop = (_in_fractions(name, getattr(options, name), frames) for name in ("keep", "drop"))
+        keep, drop = (resolve_points(name, getattr(options, name), frames) for name in ("keep", "drop"))
         options = replace(options, keep=keep, drop=drop)
         paths = output_paths(frames, output, output_formats)
         if results is None:
-            point = at and _in_fractions("at", [format_point(at)], frames)[0]
+            point = at and resolve_points("at", [format_point(at)], frames)[0]
             segmented = segment_frames(frames, options, at=str(point) if point else None, progress=progress)
         else:
             if has_points(options):  # they change IDs, and the project shall stay as it is
@@ -141,11 +141,3 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             segmented = read_results(frames, results, options, progress)
         count = write_outputs(frames, segmented, zip(output_formats, paths, strict=True), options)
     return Summary(paths, count, time.perf_counter() - started)
-
-
-def _in_fractions(name: str, selectors: Sequence[str | int], frames: FrameSource) -> Sequence[str | int]:
-    try:
-        resolved = (resolve_timecode(str(text), frames) if "@" in str(text) else text for text in selectors)
-        return tuple(to_fractions(selector, frames.size) for selector in resolved)
-    except ValueError as error:
-        raise ArgumentError(name, " ".join(map(str, selectors)), str(error)) from None
