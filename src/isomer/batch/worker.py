@@ -9,7 +9,7 @@ import time
 import warnings
 from collections.abc import Sequence
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 from pathlib import Path
 
@@ -28,7 +28,7 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.objects.tracked_object import FrameTime
 from isomer.pipeline import identify_objects, read_results, segment_frames, write_outputs
 from isomer.pipeline.outputs import SegmentedFrames
-from isomer.pipeline.points import select_at_points
+from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.store import load_stream
 from isomer.results import Results
 
@@ -119,8 +119,8 @@ class BatchWorker:
 
     def segment(self, video: Video) -> VideoResult | NeedsSharding:
         """Segment a video, unless it needs sharding."""
-        options = self._options
         frames = self._open(video)
+        options = self._resolve_points(frames)
         can_split = not options.needs_choice and options.start is None and options.end is None
         if can_split and 0 < options.shard < (frames.count or 0):
             return NeedsSharding(frames.count or 0)
@@ -146,7 +146,8 @@ class BatchWorker:
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
         """Write the outputs of a video from its finished shards, and remove their folder."""
-        options, frames = self._options, self._open(video)
+        frames = self._open(video)
+        options = self._resolve_points(frames)
         with Results(threshold=options.threshold) as results:
             for archive in sorted(folder.glob("[0-9]*.zip"), key=lambda path: int(path.stem)):
                 _append(results, archive)
@@ -163,6 +164,11 @@ class BatchWorker:
         image16 = any(OUTPUT_FORMATS[name].needs_image16 for name in options.formats)
         source = open_frames(video.path, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
         return SampledFrames(source, options.stride, options.start, options.end)
+
+    def _resolve_points(self, frames: FrameSource) -> BatchOptions:
+        """Return the options for one video, whose size and timecode give the points their meaning."""
+        keep, drop = (resolve_points(name, getattr(self._options, name), frames) for name in ("keep", "drop"))
+        return replace(self._options, keep=keep, drop=drop) if keep or drop else self._options
 
     def _write(self, video: Video, frames: FrameSource, segmented_frames: SegmentedFrames) -> VideoResult:
         paths = self._options.output_paths(video)
