@@ -9,7 +9,8 @@ COPY src src
 ENV PIP_NO_CACHE_DIR=1
 RUN python3 -m venv .venv && .venv/bin/pip install ".[serve,cluster]"
 
-RUN useradd --create-home --uid 1000 isomer && mkdir /jobs && chown isomer /jobs
+# A named volume takes the owner of the folder that it is mounted on.
+RUN useradd --create-home --uid 1000 isomer && mkdir /jobs /home/isomer/.cache && chown isomer /jobs /home/isomer/.cache
 USER isomer
 VOLUME /jobs
 EXPOSE 8000

@@ -1,9 +1,12 @@
 """Weights from the Hub are checked and cached. A server of this test stands in for it."""
 
 import hashlib
+import os
 import socket
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -12,7 +15,7 @@ from safetensors.numpy import save
 
 from isomer.cli.main import main
 from isomer.errors import InputError
-from isomer.runtime import Runtime
+from isomer.runtime import Runtime, hub_client
 from isomer.runtime.download import FOLDER_VARIABLE, fetch_weights
 from isomer.runtime.network import load_network
 from isomer.weights import APACHE, NETWORKS, HubFile, NetworkSpec
@@ -23,20 +26,33 @@ FILE = HubFile("maker/tiny", "a" * 40, "model.safetensors", len(CONTENT), hashli
 
 
 class Hub(BaseHTTPRequestHandler):
-    """Redirects to the file, as the Hub does."""
+    """Redirects to the file under another host name, as the Hub does; `answers` has the next faults."""
 
     def do_GET(self):
+        self.server.tokens.append(self.headers.get("Authorization"))
         if self.path == "/file":
-            self.server.downloads += 1
-            self.send_response(200)
-            self.send_header("Content-Length", str(FILE.size))
-            self.end_headers()
-            self.wfile.write(self.server.content)
+            self.send_file(self.server.answers.pop(0) if self.server.answers else FILE.size)
+        elif self.path == "/renamed":
+            self.send_head(302, Location=f"http://localhost:{self.server.server_port}/file")
         else:
             is_known = self.server.content and self.path == f"/maker/tiny/resolve/{FILE.revision}/model.safetensors"
-            self.send_response(302 if is_known else 403)
-            self.send_header("Location", "/file")
-            self.end_headers()
+            self.send_head(307 if is_known else 403, Location="/renamed")
+
+    def send_file(self, answer):
+        """Send so many bytes, or a status with the header Retry-After."""
+        if isinstance(answer, tuple):
+            self.send_head(answer[0], **{"Retry-After": answer[1]})
+            return
+        start = int(self.headers.get("Range", "bytes=0-")[6:-1]) if self.server.has_ranges else 0
+        self.server.starts.append(start)
+        self.send_head(206 if start else 200, **{"Content-Length": FILE.size - start})
+        self.wfile.write(self.server.content[start : start + answer])
+
+    def send_head(self, status, **headers):
+        self.send_response(status)
+        for name, value in headers.items():
+            self.send_header(name, str(value))
+        self.end_headers()
 
     def log_message(self, *_):
         pass
@@ -45,20 +61,21 @@ class Hub(BaseHTTPRequestHandler):
 @pytest.fixture(autouse=True)
 def hub(cache, tmp_path, monkeypatch):
     with HTTPServer(("127.0.0.1", 0), Hub) as server:
-        server.content, server.downloads = CONTENT, 0
+        server.content, server.has_ranges = CONTENT, True
+        server.answers, server.starts, server.tokens, server.pauses = [], [], [], []
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        for name in (FOLDER_VARIABLE, "HF_HUB_OFFLINE"):
+        for name in (FOLDER_VARIABLE, *(name for name in os.environ if name.startswith("HF_"))):
             monkeypatch.delenv(name, raising=False)
         monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{server.server_port}/")
-        monkeypatch.setenv("no_proxy", "127.0.0.1")
+        monkeypatch.setenv("no_proxy", "127.0.0.1,localhost")
         monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-        monkeypatch.setattr("isomer.runtime.download._PAUSES", (0, 0))
+        monkeypatch.setattr(hub_client, "time", SimpleNamespace(sleep=server.pauses.append, time=lambda: 0))
         resolve = socket.getaddrinfo
 
         def resolve_server_only(host, port, *arguments, **options):
-            if (host, port) != server.server_address:
+            if host not in ("127.0.0.1", "localhost") or port != server.server_port:
                 pytest.fail(f"a request to {host}:{port}")
-            return resolve(host, port, *arguments, **options)
+            return resolve("127.0.0.1", port, *arguments, **options)
 
         monkeypatch.setattr(socket, "getaddrinfo", resolve_server_only)
         yield server
@@ -72,26 +89,98 @@ def test_offline_mode_uses_the_cache_only(hub, monkeypatch):
     monkeypatch.setenv("HF_HUB_OFFLINE", "0")
     fetch_weights(FILE)
     monkeypatch.setenv("HF_HUB_OFFLINE", "1")
-    assert (fetch_weights(FILE)[1], hub.downloads) == (CONTENT, 1)
+    assert (fetch_weights(FILE)[1], hub.starts) == (CONTENT, [0])
 
 
 def test_a_file_is_downloaded_once_and_again_if_the_cache_is_damaged(hub):
     path, content = fetch_weights(FILE)
     assert fetch_weights(FILE) == (path, content) == (path, CONTENT)
-    assert hub.downloads == 1
+    assert hub.starts == [0]
     path.write_bytes(CONTENT[::-1])
     assert fetch_weights(FILE)[1] == CONTENT
-    assert hub.downloads == 2
+    assert hub.starts == [0, 0]
 
 
-@pytest.mark.parametrize("broken", [CONTENT[::-1], CONTENT[:100]], ids=["changed", "cut"])
-def test_a_broken_download_is_never_used_or_kept(hub, tmp_path, broken):
-    hub.content = broken
+def test_a_damaged_download_is_never_used_or_kept(hub, tmp_path):
+    hub.content = CONTENT[::-1]
     with pytest.raises(InputError, match="arrived damaged"):
         fetch_weights(FILE)
     assert not [path for path in tmp_path.rglob("*") if path.is_file()]
     hub.content = CONTENT
     assert fetch_weights(FILE)[1] == CONTENT
+
+
+@pytest.mark.parametrize("has_ranges", [True, False])
+def test_a_download_goes_on_after_each_drop(hub, has_ranges):
+    hub.answers, hub.has_ranges = [100, 200, 300, 400, 500], has_ranges
+    path, content = fetch_weights(FILE)
+    assert (content, hub.starts) == (CONTENT, [0, 100, 300, 600, 1000, 1500] if has_ranges else [0] * 6)
+    assert list(path.parent.iterdir()) == [path]
+
+
+@pytest.mark.parametrize(("beginning", "starts"), [(CONTENT, [100]), (CONTENT[::-1], [100, 0])], ids=["good", "bad"])
+def test_the_next_run_goes_on_with_a_download(hub, beginning, starts):
+    hub.content = beginning[:100]
+    with pytest.raises(InputError, match=rf"\(the connection ended after 100 of {FILE.size} bytes\); try again"):
+        fetch_weights(FILE)
+    hub.content, hub.starts = CONTENT, []
+    assert (fetch_weights(FILE)[1], hub.starts) == (CONTENT, starts)
+
+
+def test_a_busy_server_gets_its_time(hub):
+    hub.answers = [(429, 3600)]
+    with pytest.raises(InputError, match=r"\(HTTP status 429\); try again in 60 minutes"):
+        fetch_weights(FILE)
+    hub.answers = [(429, 20), (503, "Thu, 01 Jan 1970 00:00:45 GMT")]
+    assert (fetch_weights(FILE)[1], hub.pauses) == (CONTENT, [20, 45])
+
+
+def test_processes_share_one_download(hub):
+    with ThreadPoolExecutor(3) as pool:
+        assert {content for _, content in pool.map(fetch_weights, [FILE] * 3)} == {CONTENT}
+    assert hub.starts == [0]
+
+
+@pytest.mark.parametrize("variable", ["HF_TOKEN", "HF_HOME"])
+def test_the_token_goes_to_the_endpoint_only(hub, tmp_path, monkeypatch, variable):
+    (tmp_path / "token").write_text("secret\n")
+    monkeypatch.setenv(variable, "secret" if variable == "HF_TOKEN" else str(tmp_path))
+    fetch_weights(FILE)
+    assert hub.tokens == ["Bearer secret", "Bearer secret", None]
+
+
+@pytest.mark.parametrize(("name", "value"), [("HF_TOKEN", "sec\nret"), ("HF_ENDPOINT", "http://me:secret@127.0.0.1")])
+def test_no_message_quotes_a_secret(monkeypatch, name, value):
+    monkeypatch.setenv(name, value)
+    with pytest.raises(InputError, match=f"check .*{name}") as caught:
+        fetch_weights(FILE)
+    assert "sec" not in str(caught.value)
+
+
+def test_the_cache_of_the_hub_is_shared_with_its_client(hub, tmp_path, monkeypatch):
+    client = pytest.importorskip("huggingface_hub")
+    folder = tmp_path / "cache" / "huggingface"
+    monkeypatch.setenv("HF_HOME", str(folder))
+    path, _ = fetch_weights(FILE)
+    assert client.try_to_load_from_cache(FILE.repository, FILE.name, folder / "hub", FILE.revision) == str(path)
+    monkeypatch.delenv("HF_HOME")  # it was the default
+    assert (fetch_weights(FILE)[0], hub.starts) == (path, [0])
+
+
+def test_a_cache_of_an_earlier_version_is_read_even_if_it_is_read_only(hub, tmp_path, monkeypatch):
+    monkeypatch.setenv("HF_HOME", str(tmp_path / "other"))
+    monkeypatch.setattr(os, "access", lambda *_: False)  # permissions do not stop an administrator
+    with pytest.raises(InputError, match="no writable cache folder"):
+        fetch_weights(FILE)
+    path = tmp_path / "cache/isomer/maker--tiny-aaaaaaaa/model.safetensors"
+    path.write_bytes(CONTENT)
+    assert fetch_weights(FILE) == (path, CONTENT)
+
+
+def test_a_python_without_root_certificates_gets_some(tmp_path, monkeypatch):
+    for name in ("SSL_CERT_FILE", "SSL_CERT_DIR"):
+        monkeypatch.setenv(name, str(tmp_path / "missing"))
+    assert hub_client._create_tls_context().cert_store_stats()["x509_ca"] > 50
 
 
 def test_the_command_prints_the_path_or_one_line_on_what_to_fetch_and_where_to_put_it(hub, monkeypatch, capsys):
@@ -114,7 +203,7 @@ def test_a_folder_of_the_user_is_checked_and_replaces_the_hub(hub, tmp_path, mon
         fetch_weights(FILE)
     (tmp_path / FILE.name).write_bytes(CONTENT)
     assert fetch_weights(FILE)[1] == CONTENT
-    assert hub.downloads == 0
+    assert not hub.starts
 
 
 @pytest.mark.parametrize("backend", ["openvino", "onnx"])

@@ -28,15 +28,28 @@ _CHECKSUMS = "checksums.txt"
 _log = logging.getLogger(__name__)
 
 
-def cache_folder() -> Path | None:
-    """Return the cache folder of the user, created if necessary, or None if it is not writable."""
+def locate_cache() -> Path | None:
+    """Return the path of the user's cache folder, which may be missing or read-only; None without a home folder."""
     base = os.environ.get("XDG_CACHE_HOME") or os.environ.get("LOCALAPPDATA")
     try:
-        folder = (Path(base) if base else Path.home() / ".cache") / "isomer"
-        folder.mkdir(parents=True, exist_ok=True)
-    except (OSError, RuntimeError):  # RuntimeError: there is no home folder
+        return (Path(base) if base else Path.home() / ".cache") / "isomer"
+    except RuntimeError:
         return None
-    return folder if os.access(folder, os.W_OK) else None
+
+
+def cache_folder() -> Path | None:
+    """Return the cache folder of the user, created if necessary, or None if it is not writable."""
+    folder = locate_cache()
+    return folder if folder and create_writable(folder) else None
+
+
+def create_writable(folder: Path) -> bool:
+    """Create a folder if necessary, and return whether it is writable."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError:
+        return False
+    return os.access(folder, os.W_OK)
 
 
 def get_network_folder(weights: Path, packages: tuple[str, ...]) -> Path | None:

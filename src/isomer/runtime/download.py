@@ -1,7 +1,4 @@
-"""Weights that are not in the package: fetch them from the Hugging Face Hub, check them, and join them with a graph.
-
-The Hub's own client would add 33 MB to every installation, for one file. Its environment variables apply here too.
-"""
+"""Weights that are not in the package: find or download them, check them, and join them with a graph."""
 
 from __future__ import annotations
 
@@ -10,27 +7,28 @@ import json
 import logging
 import os
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import count
 from pathlib import Path
 
-from isomer.errors import InputError, reason
-from isomer.files import atomic_path, report_write_errors
-from isomer.progress import Progress
-from isomer.runtime.cache import cache_folder
-from isomer.weights import HUB, HubFile
+from isomer.errors import InputError
+from isomer.files import lock_file, report_write_errors, retry_while_open
+from isomer.runtime.cache import create_writable, locate_cache
+from isomer.runtime.hub_settings import is_enabled, locate_hub_cache
+from isomer.weights import HubFile
 
 FOLDER_VARIABLE = "ISOMER_DETECTOR"
 """Environment variable with a folder that has the file; the Hub and the cache are then not used."""
 
-_PAUSES = (0, 1, 3)  # seconds before each attempt
-_TIMEOUT, _MAX_TIMEOUT = 30, 3600  # seconds without an answer: by default, and at most
-_MEGABYTE = 10**6
+_LOCK_PAUSE = 0.2  # seconds between the checks whether another process has finished its download
 _FLOAT = 1  # ONNX's number for float32
 
 _log = logging.getLogger(__name__)
 
 
 def fetch_weights(file: HubFile) -> tuple[Path, bytes]:
-    """Return the path and the checked content of a file, which is downloaded unless it is in the cache.
+    """Return the path and the checked content of a file; it is downloaded unless Isomer's or the Hub's cache has it.
 
     Raises:
         InputError: The file cannot be downloaded, or the user's folder lacks it or has another.
@@ -41,16 +39,29 @@ def fetch_weights(file: HubFile) -> tuple[Path, bytes]:
             problem = "damaged or another file" if path.is_file() else "no such file"
             raise InputError(f"{path}: {problem}; save {file.url} there, or unset {FOLDER_VARIABLE}")
         return path, content
-    if (cache := cache_folder()) is None:
-        raise _download_error(file, "no writable cache folder", "set XDG_CACHE_HOME to one")
-    path = cache / f"{file.repository.replace('/', '--')}-{file.revision[:8]}" / file.name
-    if (content := _read_checked(path, file)) is None:
-        content = _download(file)
-        with report_write_errors(path):
-            path.parent.mkdir(exist_ok=True)
-            with atomic_path(path) as temporary:
-                temporary.write_bytes(content)
-    return path, content
+    paths = _list_cached_paths(file)
+    for path in paths:
+        if (content := _read_checked(path, file)) is not None:
+            return path, content
+    if is_enabled("HF_HUB_OFFLINE"):
+        raise _download_error(file, "HF_HUB_OFFLINE is set", "unset it")
+    for path in paths:
+        if create_writable(path.parent):
+            with report_write_errors(path), _wait_for_lock(path):
+                return path, _read_checked(path, file) or _download(file, path)
+    raise _download_error(file, "no writable cache folder", "set XDG_CACHE_HOME to one")
+
+
+def _list_cached_paths(file: HubFile) -> list[Path]:
+    """Return the places of a file in Isomer's cache and in the Hub's, which is the first if the user has chosen it."""
+    name, own_cache, hub_cache = file.repository.replace("/", "--"), locate_cache(), locate_hub_cache()
+    folders = [
+        own_cache and own_cache / f"{name}-{file.revision[:8]}",
+        hub_cache and hub_cache / f"models--{name}" / "snapshots" / file.revision,
+    ]
+    if os.environ.get("HF_HOME") or os.environ.get("HF_HUB_CACHE"):
+        folders.reverse()
+    return [folder / file.name for folder in folders if folder]
 
 
 def _read_checked(path: Path, file: HubFile) -> bytes | None:
@@ -58,49 +69,38 @@ def _read_checked(path: Path, file: HubFile) -> bytes | None:
         content = path.read_bytes() if path.stat().st_size == file.size else b""
     except OSError:
         return None
-    return content if _is_intact(content, file) else None
+    return content if hashlib.sha256(content).hexdigest() == file.sha256 else None
 
 
-def _is_intact(content: bytes, file: HubFile) -> bool:
-    return hashlib.sha256(content).hexdigest() == file.sha256
+@contextmanager
+def _wait_for_lock(path: Path) -> Iterator[None]:
+    """Lock a path, so that the workers of a batch or a server download it once."""
+    for attempt in count():
+        with lock_file(path) as is_locked:
+            if is_locked:
+                yield
+                return
+        if not attempt:
+            _log.info("%s: another process downloads it; waiting", path)
+        time.sleep(_LOCK_PAUSE)
 
 
-def _download(file: HubFile) -> bytes:
-    from http.client import HTTPException
-    from urllib.error import HTTPError, URLError
+def _download(file: HubFile, path: Path) -> bytes:
+    """Download a file to a path and return its content; after an error, the next call goes on with the rest."""
+    from isomer.runtime.hub_client import DownloadError, download_rest  # few runs need HTTP and TLS
 
-    if os.environ.get("HF_HUB_OFFLINE", "").lower() in ("1", "on", "true", "yes"):
-        raise _download_error(file, "HF_HUB_OFFLINE is set", "unset it")
-    _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / _MEGABYTE))
-    for pause in _PAUSES:
-        time.sleep(pause)
+    _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / 1e6))
+    part = path.with_name(f".{path.name}.part")
+    for _ in range(2):  # the part of an earlier run may be damaged
         try:
-            if _is_intact(content := _request(file), file):
-                return content
-            problem = "it arrived damaged"
-        except HTTPError as error:
-            problem = f"HTTP status {error.code}"
-            error.close()
-        except (OSError, HTTPException, ValueError) as error:  # ValueError: of a variable
-            cause = error.reason if isinstance(error, URLError) else error
-            problem = cause if isinstance(cause, str) else reason(cause)
-    raise _download_error(file, problem, "try again")
-
-
-def _request(file: HubFile) -> bytes:
-    from urllib.request import urlopen
-
-    url = (os.environ.get("HF_ENDPOINT") or HUB).rstrip("/") + file.url.removeprefix(HUB)
-    timeout = max(float(os.environ.get(f"HF_HUB_{step}_TIMEOUT") or _TIMEOUT) for step in ("ETAG", "DOWNLOAD"))
-    count, parts = -(-file.size // _MEGABYTE), []
-    with (
-        urlopen(url, timeout=min(timeout, _MAX_TIMEOUT)) as response,
-        Progress(count, "megabyte", shown=_log.isEnabledFor(logging.INFO)) as bar,
-    ):
-        for _ in range(count):
-            parts.append(response.read(_MEGABYTE))
-            bar.step()
-    return b"".join(parts)
+            download_rest(file, part)
+        except DownloadError as error:
+            raise _download_error(file, error.problem, error.remedy) from None
+        if (content := _read_checked(part, file)) is not None:
+            retry_while_open(lambda: part.replace(path))
+            return content
+        part.unlink()
+    raise _download_error(file, "it arrived damaged", "try again")
 
 
 def _download_error(file: HubFile, problem: str, remedy: str) -> InputError:

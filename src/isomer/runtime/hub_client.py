@@ -1,0 +1,147 @@
+"""Download one file from the Hugging Face Hub, also over a line that drops.
+
+The Hub's own client would add 34 MB to every installation, and begins at byte 0 again after an interrupted run.
+"""
+
+from __future__ import annotations
+
+import logging
+import ssl
+import time
+from collections.abc import Generator
+from contextlib import closing
+from email.utils import mktime_tz, parsedate_tz
+from http import HTTPStatus
+from http.client import HTTPException, InvalidURL
+from pathlib import Path
+from urllib.error import HTTPError, URLError
+from urllib.parse import urlsplit
+from urllib.request import BaseHandler, HTTPSHandler, Request, build_opener
+
+from isomer.errors import reason
+from isomer.progress import Progress
+from isomer.runtime.hub_settings import get_endpoint, get_timeout, read_token
+from isomer.weights import HUB, HubFile
+
+_PAUSES = (1, 3)  # seconds after each attempt in a row that gets no further; then the download fails
+_MAX_PAUSE = 300  # seconds that a server may ask to wait
+_MEGABYTE = 10**6
+_CHUNK = 2**16  # bytes that are read at once, and lost at most if the line drops
+
+_log = logging.getLogger(__name__)
+
+
+class DownloadError(Exception):
+    """A request has failed.
+
+    Attributes:
+        problem: What is wrong.
+        remedy: What the user can do.
+        pause: Seconds to wait at least before the next attempt; None if that would fail too.
+    """
+
+    def __init__(self, problem: str, remedy: str = "try again", pause: float | None = 0) -> None:
+        super().__init__(problem, remedy, pause)
+        self.problem, self.remedy, self.pause = problem, remedy, pause
+
+
+def download_rest(file: HubFile, part: Path) -> None:
+    """Complete the beginning of a file in `part`, which may be missing, for as long as the attempts get further.
+
+    Raises:
+        DownloadError: The server cannot be reached, or refuses; `part` keeps what has arrived.
+        OSError: `part` cannot be written.
+    """
+    pauses, max_size = iter(_PAUSES), _get_size(part)
+    with Progress(-(-file.size // _MEGABYTE), "megabyte", shown=_log.isEnabledFor(logging.INFO)) as bar:
+        while _get_size(part) < file.size:
+            try:
+                _append(file, part, bar)
+            except DownloadError as error:
+                if _get_size(part) > max_size:
+                    pauses, max_size = iter(_PAUSES), _get_size(part)
+                    continue
+                if error.pause is None or (pause := next(pauses, None)) is None:
+                    raise
+                if error.pause > pause:
+                    _log.info("the server is busy; waiting %d s", error.pause)
+                time.sleep(max(pause, error.pause))
+
+
+def _get_size(part: Path) -> int:
+    return part.stat().st_size if part.exists() else 0
+
+
+def _append(file: HubFile, part: Path, bar: Progress) -> None:
+    """Request the rest of a file once, and store what arrives."""
+    with closing(_request(file, _get_size(part))) as chunks:
+        for position, chunk in chunks:
+            with part.open("ab" if position else "wb") as output:
+                output.write(chunk)
+            bar.advance_to((position + len(chunk)) / _MEGABYTE)
+
+
+def _request(file: HubFile, start: int) -> Generator[tuple[int, bytes], None, None]:
+    """Yield the chunks of a file with their positions: from `start`, or from 0 if the server has no ranges."""
+    try:
+        endpoint = get_endpoint()
+        opener = build_opener(HTTPSHandler(context=_create_tls_context()), _TokenHandler(endpoint, read_token()))
+        request = Request(endpoint + file.url.removeprefix(HUB), headers={"Range": f"bytes={start}-"} if start else {})
+        with opener.open(request, timeout=get_timeout()) as response:
+            position = start if response.status == HTTPStatus.PARTIAL_CONTENT else 0
+            while position < file.size:
+                if not (chunk := response.read(min(_CHUNK, file.size - position))):
+                    raise DownloadError(f"the connection ended after {position} of {file.size} bytes")
+                yield position, chunk
+                position += len(chunk)
+    except HTTPError as error:
+        error.close()
+        raise _describe_status(error.code, error.headers.get("Retry-After", "")) from None
+    except (InvalidURL, ValueError):  # their messages would quote a password or the token
+        raise DownloadError("an invalid setting", "check HF_ENDPOINT, HF_TOKEN and the timeouts", None) from None
+    except (OSError, HTTPException) as error:
+        cause = error.reason if isinstance(error, URLError) else error
+        raise DownloadError(cause if isinstance(cause, str) else reason(cause)) from None
+
+
+def _describe_status(status: int, retry_after: str) -> DownloadError:
+    problem, pause = f"HTTP status {status}", _parse_pause(retry_after.strip())
+    if status == HTTPStatus.UNAUTHORIZED:
+        return DownloadError(problem, "check HF_TOKEN, or set HF_HUB_DISABLE_IMPLICIT_TOKEN=1", None)
+    if pause > _MAX_PAUSE:
+        return DownloadError(problem, f"try again in {pause / 60:.0f} minutes", None)
+    return DownloadError(problem, pause=pause)
+
+
+def _parse_pause(retry_after: str) -> float:
+    """Return the seconds of the header Retry-After, a number or a date; 0 if it is neither."""
+    try:
+        if retry_after.isdecimal():
+            return float(retry_after)
+        return max(mktime_tz(date) - time.time(), 0) if (date := parsedate_tz(retry_after)) else 0
+    except (OverflowError, ValueError):
+        return 0
+
+
+def _create_tls_context() -> ssl.SSLContext:
+    """Return a context with the system's root certificates or, if Python finds none as on macOS, with Mozilla's."""
+    context, paths = ssl.create_default_context(), ssl.get_default_verify_paths()
+    if not (paths.cafile or (paths.capath and any(Path(paths.capath).iterdir()))):
+        import certifi
+
+        context.load_verify_locations(certifi.where())
+    return context
+
+
+class _TokenHandler(BaseHandler):
+    """Adds a token to the requests to one scheme, host and port: the Hub redirects to the servers of others."""
+
+    def __init__(self, endpoint: str, token: str) -> None:
+        self._origin, self._token = urlsplit(endpoint)[:2], token
+
+    def http_request(self, request: Request) -> Request:
+        if self._token and urlsplit(request.full_url)[:2] == self._origin:
+            request.add_unredirected_header("Authorization", f"Bearer {self._token}")
+        return request
+
+    https_request = http_request
