@@ -258,6 +258,13 @@ def gpu_driver(monkeypatch: Patch) -> None:
     monkeypatch.setattr("isomer.runtime.devices.has_gpu_driver", lambda: True)
 
 
+def test_two_packages_of_onnx_runtime_are_reported(monkeypatch: Patch) -> None:
+    monkeypatch.setattr(installation, "_version", {"onnxruntime": "1.22.0", "onnxruntime-gpu": "1.22.0"}.get)
+    result = installation.check_packages()
+    assert result.state is CheckState.wrong
+    assert "pip uninstall -y onnxruntime-gpu onnxruntime; then install only onnxruntime-gpu" in result.message
+
+
 def test_gpu_without_pytorch_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:
     monkeypatch.setattr("isomer.doctor.machine.find_spec", lambda name: None)
     result = check_gpu()

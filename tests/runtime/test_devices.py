@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
 import pytest
 
+from isomer.batch import BatchOptions
+from isomer.batch.worker import BatchWorker
 from isomer.errors import InputError
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend, devices, network
@@ -78,6 +81,42 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monk
     segmenter.warm_up(64, 64)
     assert len(list(segmenter([IMAGES[0], np.roll(IMAGES[0], 2, 0)]))) == 2
     assert sorted(on_device) == ["appearance", "detail", "edges", "isomer_efficientnet_lite0", "raft_small"]
+
+
+def test_the_backend_and_the_device_of_a_batch_reach_the_flow(monkeypatch: Patch, color_network: None) -> None:
+    runtimes = []
+    monkeypatch.setattr("isomer.flow.raft.load_network", lambda _, runtime, **__: runtimes.append(runtime))
+    BatchWorker(BatchOptions(flow="raft", backend="onnx", device="cpu", detail=0, edges="map")).load()
+    assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cpu")]
+
+
+@pytest.mark.parametrize(("precision", "expected"), [("float", "f32"), ("int8", "bf16")])
+def test_full_precision_is_float32_with_amx_too(
+    precision: str, expected: str, tmp_path: Path, monkeypatch: Patch
+) -> None:
+    (tmp_path / "cpuinfo").write_text("flags: avx512f amx_bf16")
+    monkeypatch.setattr("isomer.runtime.openvino._CPU_FLAGS", tmp_path / "cpuinfo")
+    monkeypatch.setattr("isomer.runtime.openvino.compile_model", lambda read, shape, device, settings, folder: settings)
+    backend = create_backend("isomer_mobilenet_v2", "openvino", "cpu", precision=precision)
+    assert backend.compile(IMAGES.shape)["INFERENCE_PRECISION_HINT"] == expected
+
+
+def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None:
+    pytest.importorskip("onnxruntime")
+    from isomer.runtime import onnx_core
+
+    calls = []
+
+    def create_session(network: bytes, options: object, providers: list[Any]) -> SimpleNamespace:
+        calls.append(providers[0][1])
+        return SimpleNamespace(get_providers=lambda: [providers[0][0]])
+
+    monkeypatch.setattr(onnx_core.ort, "InferenceSession", create_session)
+    monkeypatch.setattr(onnx_core.ort, "preload_dlls", lambda: calls.append("preload"), raising=False)
+    onnx_core._preload_cuda.cache_clear()
+    for device in ("coreml", "cuda:1", "cuda"):
+        onnx_core.open_session(b"", device)
+    assert calls == [{"ModelFormat": "MLProgram"}, "preload", {"device_id": "1"}, {}]
 
 
 def test_a_device_that_does_not_start_gives_the_result_of_the_processor(

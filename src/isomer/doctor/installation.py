@@ -1,4 +1,4 @@
-"""Checks of packages: versions that Isomer supports, a single OpenCV, the codecs of FFmpeg."""
+"""Checks of packages: versions that Isomer supports, a single OpenCV and ONNX Runtime, the codecs of FFmpeg."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from importlib.util import find_spec
 from isomer.doctor.result import CheckResult, CheckState
 from isomer.errors import MissingPackageError, how_to_install
 
-_PRINTED = ("av", "numpy", "openvino", "onnxruntime", "torch")
+_ONNX_RUNTIMES = ("onnxruntime-gpu", "onnxruntime-directml", "onnxruntime-openvino", "onnxruntime-qnn", "onnxruntime")
+"""Packages with `onnxruntime`, the one for the processor alone last. Each overwrites the files of the others."""
+
+_PRINTED = ("av", "numpy", "openvino", *_ONNX_RUNTIMES, "torch")
 """Packages whose versions are printed; the others are in the details."""
 
 _OPENCVS = ("opencv-python-headless", "opencv-python", "opencv-contrib-python-headless", "opencv-contrib-python")
@@ -42,21 +45,24 @@ _DECODERS = {
 
 
 def check_packages() -> CheckResult:
-    """Compare the installed versions with those that Isomer supports."""
+    """Compare the installed versions with those that Isomer supports, and check that there is one ONNX Runtime."""
     import av
 
     supported = _supported_versions()
     versions = {name: version for name in sorted({*_PRINTED, *supported}) if (version := _version(name))}
-    unsupported = [
+    problems = [
         _describe_unsupported(name, version)
         for name, version in versions.items()
         if not _is_supported(version, supported.get(name, ""))
     ]
+    if len(runtimes := [name for name in _ONNX_RUNTIMES if name in versions]) > 1:
+        remedy = f"run: pip uninstall -y {' '.join(runtimes)}; then install only {runtimes[0]} again"
+        problems.append(f"{' and '.join(runtimes)} overwrite each other's files; {remedy}")
     printed = [f"{name} {versions[name]}" for name in _PRINTED if name in versions]
     return CheckResult(
         "packages",
-        CheckState.wrong if unsupported else CheckState.ok,
-        "; ".join(unsupported) if unsupported else f"{', '.join(printed)}; FFmpeg {av.ffmpeg_version_info}",
+        CheckState.wrong if problems else CheckState.ok,
+        "; ".join(problems) if problems else f"{', '.join(printed)}; FFmpeg {av.ffmpeg_version_info}",
         {"versions": versions, "ffmpeg": av.ffmpeg_version_info},
     )
 

@@ -14,12 +14,14 @@ from isomer.runtime import machine
 
 
 def check_gpu() -> CheckResult:
-    """Check whether PyTorch, the only backend for GPUs, can use one."""
-    from isomer.runtime.devices import has_gpu_driver
+    """Check whether PyTorch can use a GPU or, without PyTorch, whether ONNX Runtime is built for CUDA."""
+    from isomer.runtime.devices import has_gpu_driver, list_onnx_devices
 
     if not has_gpu_driver():
         return CheckResult("gpu", CheckState.absent, "no GPU driver found")
     if find_spec("torch") is None:
+        if "cuda" in list_onnx_devices():
+            return CheckResult("gpu", CheckState.ok, "there is a GPU driver, and ONNX Runtime is built for CUDA")
         return CheckResult(
             "gpu", CheckState.absent, f"there is a GPU driver, but not PyTorch; {how_to_install('torch')}"
         )

@@ -51,7 +51,7 @@ def create_backend(
             PyTorch; or `auto` for CUDA, else Apple's MPS, else the CPU.
         workers: Maximum number of batches to compute in parallel.
         precision: One of `isomer.options.PRECISIONS`. With `int8`, OpenVINO uses 8-bit integers if the model has such a
-            file and the processor is from Intel or AMD.
+            file and the processor is from Intel or AMD, else bfloat16 if it has AMX. `float` is float32.
         threads: Number of OpenVINO's threads on the processor; by default one per core.
 
     Raises:
@@ -92,7 +92,7 @@ def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1, threads
     from isomer.runtime.openvino import OpenVINOBackend
 
     int8 = target.precision == "int8" and target.device == "cpu" and find_int8_graph(model)
-    return OpenVINOBackend(int8 or model, workers, target.device, threads)
+    return OpenVINOBackend(int8 or model, workers, target.device, threads, target.precision)
 
 
 class _DeviceBackend(Backend):

@@ -32,12 +32,19 @@ class OpenVINOBackend(Backend):
     waits for another.
     """
 
-    def __init__(self, model: str | Path | Isomer, workers: int = 1, device: str = "cpu", threads: int | None = None):
+    def __init__(
+        self,
+        model: str | Path | Isomer,
+        workers: int = 1,
+        device: str = "cpu",
+        threads: int | None = None,
+        precision: str = "float",
+    ):
         network, cache_folder = _load(model)
         self.stride = int(network.get_rt_info(_stride_key(network)).value)
         self.workers = min(workers, _MAX_WORKERS)
         # Compiles the network for one input shape, which is faster than dynamic shapes; takes options of OpenVINO too.
-        compile_for = self.compile = partial(_compile, network, cache_folder, device, self.workers, threads)
+        compile_for = self.compile = partial(_compile, network, cache_folder, device, self.workers, threads, precision)
 
         @lru_cache(maxsize=4)
         def compiled_for(shape: tuple[int, ...]) -> tuple[ov.CompiledModel, list[ov.InferRequest]]:
@@ -72,6 +79,7 @@ def _compile(
     device: str,
     streams: int,
     threads: int | None,
+    precision: str,
     shape: tuple[int, ...],
     **options: object,
 ) -> ov.CompiledModel:
@@ -82,9 +90,11 @@ def _compile(
 
     settings: dict[str, object] = {}
     if device == "cpu":
-        settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _precision()}
+        settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _choose_number_format(precision)}
         if threads:
             settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
+    elif precision == "float" and not device.startswith("npu"):  # which has no float32
+        settings = {"INFERENCE_PRECISION_HINT": "f32"}
     return compile_model(reshape, shape, device, settings | options, cache_folder)
 
 
@@ -133,7 +143,7 @@ def _convert(model: str | Path | Isomer) -> ov.Model:
     return to_openvino(create_graph(network))
 
 
-def _precision() -> str:
-    """Return bfloat16 for processors with AMX; with AVX-512 alone it is slower than float32."""
+def _choose_number_format(precision: str) -> str:
+    """Return bfloat16 with AMX, unless full precision is asked for; with AVX-512 alone it is slower than float32."""
     has_amx = _CPU_FLAGS.is_file() and "amx_bf16" in _CPU_FLAGS.read_text()
-    return "bf16" if has_amx else "f32"
+    return "bf16" if has_amx and precision != "float" else "f32"
