@@ -39,5 +39,6 @@ def run(arguments: argparse.Namespace) -> int:
     for spec in NETWORKS.values():
         is_allowed = "yes" if spec.license.allows_commercial_use else "no"
         source = f", downloaded from {spec.hub.repository}" if spec.hub else ""
-        print(f"{spec.name:26} {spec.purpose:24} {is_allowed:15} {spec.license.name}{source}")
+        caveat = f", but {spec.caveat}" if spec.caveat else ""
+        print(f"{spec.name:26} {spec.purpose:24} {is_allowed:15} {spec.license.name}{source}{caveat}")
     return 0

@@ -52,6 +52,7 @@ class NetworkSpec:
         precisions: Number formats in which it is accurate enough.
         quantized: Those of its ONNX files that can compute in 8-bit integers.
         hub: Where the weights of its graph come from, if they are not in the package.
+        caveat: What may limit commercial use although the license does not.
     """
 
     name: str
@@ -62,6 +63,7 @@ class NetworkSpec:
     precisions: tuple[str, ...] = ("float32",)
     quantized: tuple[str, ...] = ()
     hub: HubFile | None = None
+    caveat: str = ""
 
     @property
     def card(self) -> Path:
@@ -145,7 +147,14 @@ NETWORKS = {
             ),
         ),
         # In bfloat16 its flow would differ by 0.1 pixels.
-        NetworkSpec("raft_small", "estimates optical flow", BSD, ("raft_small.onnx",), 300),
+        NetworkSpec(
+            "raft_small",
+            "estimates optical flow",
+            BSD,
+            ("raft_small.onnx",),
+            300,
+            caveat="its training data is for research only",
+        ),
     )
 }
 """All weights by name."""
