@@ -143,7 +143,7 @@ def test_commands_in_the_readme_table_work(
     """They need the installation in its first line; `.ci/run main` runs that too, and them with SAM 2."""
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     (line,) = re.findall(r"<!-- run -->\n```bash\n(.+)\n```", readme)
-    assert '. .venv/bin/activate && pip install ".[demo]" && isomer ' in line
+    assert '. .venv/bin/activate && pip install --prefer-binary ".[demo]" && isomer ' in line
     words = shlex.split(command)[1:]
     if {"demo", "--commercial", "car"} & {*words}:  # one runs until it is ended, the others download the detector
         build_parser().parse_args(add_command(words))
@@ -166,7 +166,14 @@ def test_install_commands_match_the_source_of_isomer(monkeypatch: pytest.MonkeyP
     ):
         distribution = SimpleNamespace(read_text=lambda name, origin=origin: json.dumps(origin))
         monkeypatch.setattr("importlib.metadata.distribution", lambda name, installed=distribution: installed)
-        assert how_to_install("serve").endswith(f' install "{package}[serve]"')
+        assert how_to_install("serve").endswith(f' "{package}[serve]"')
+
+
+def test_install_commands_for_macs_prefer_wheels(monkeypatch: pytest.MonkeyPatch) -> None:
+    how_to_install()  # its imports depend on the real system
+    monkeypatch.setattr("sys.platform", "darwin")
+    monkeypatch.setattr("shutil.which", lambda name: None)
+    assert ' install --prefer-binary "' in how_to_install()
 
 
 def test_install_commands_use_the_pip_of_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -74,9 +74,11 @@ def how_to_install(extra: str = "") -> str:
     """Return the command that installs an extra, or by default Isomer itself; it works in any folder."""
     pip = shutil.which("pip")
     is_active = pip is not None and Path(pip).parent == Path(sys.executable).parent
-    program = "pip" if is_active else f"{sys.executable} -m pip"
+    program = "" if is_active else f"{sys.executable} -m "
+    # The newest OpenCV has no wheel for older Macs.
+    command = "pip install --prefer-binary" if sys.platform == "darwin" else "pip install"
     package = f"{_find_folder() or 'isomer-vos'}{f'[{extra}]' if extra else ''}"
-    return f'run: {program} install "{package}"'
+    return f'run: {program}{command} "{package}"'
 
 
 def _find_folder() -> Path | None:
