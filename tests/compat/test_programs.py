@@ -21,7 +21,7 @@ PROGRAMS = sorted(path for path in Path(__file__).with_name("programs").iterdir(
 CLIP = "synth clip.mp4 --size 320x192 --frames 12"  # the command by which most programs begin
 TIMEOUT = 900  # seconds per program; the longest takes 150 on two idle cores
 # These take up to a minute each, so only `.ci/run compat` runs them.
-LONGEST = re.compile(r"c08|c12|r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)|r4_(a|c|s02)")
+LONGEST = re.compile(r"c08|c12|r2_(a02|c01|c03|c05|h01|s03)|r3_(a04|a05|c01|c02|c04|c05|h01|s01|s06)|r4_(?!s0[13])")
 MISSING_EXTRA = re.compile(r"[\w.]+: needs \w+; .*pip install .*|No module named '(?!isomer)[\w.]+'")
 
 pytestmark = [
@@ -79,11 +79,18 @@ def path(tmp_path_factory: pytest.TempPathFactory) -> str:
     return install_command(tmp_path_factory.mktemp("command"))
 
 
+@pytest.fixture
+def no_download() -> None:
+    """Unlike other tests, the programs of names and commercial use download the detector if they can."""
+
+
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.name)
 def test_program_works(program: Path, path: str) -> None:
     if LONGEST.match(program.name) and not os.environ.get("ISOMER_ALL_PROGRAMS"):
         pytest.skip("takes up to a minute; set ISOMER_ALL_PROGRAMS=1")
     code, output = run_program(program, path)
+    if code == 0 and output.strip() == "skipped":
+        pytest.skip("the detector cannot be downloaded")
     if code == 0:
         return
     if missing := MISSING_EXTRA.search(output):
