@@ -35,6 +35,8 @@ class ChoiceRules:
     # weight of a main thing, and weight or area of one that gets an ID or is redrawn, as parts of the largest
     peer: float = 0.3
     bystander: float = 0.1
+    # things of its kind at rest from which on they are the audience of one that moves, not partners who pause
+    crowd: int = 4
     # change in gray levels below which a person or an animal is a picture
     still: float = 1.0
     # highest score of what only moves: beside a known thing that is nearly always water or parallax
