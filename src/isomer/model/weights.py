@@ -40,7 +40,7 @@ def find_int8_graph(model: object, part: str = "") -> Path | None:
     if not isinstance(model, str) or platform.machine() not in ("x86_64", "AMD64"):
         return None
     graph = _locate(model, f"{part}.onnx")
-    return graph if graph and graph.name in NETWORKS[model].quantized else _locate(model, "_int8.xml")
+    return graph if graph and graph.name in NETWORKS[model].quantized else _locate(model, f"{part}_int8.xml")
 
 
 def _locate(name: str, ending: str) -> Path | None:

@@ -129,7 +129,9 @@ NETWORKS = {
             "corrections",
             "applies clicks",
             NON_COMMERCIAL,
-            _name_files("correction_", "encoder.onnx", "decoder.onnx"),
+            _name_files(
+                "correction_", "encoder.onnx", "decoder.onnx", "detail.onnx", "detail_int8.xml", "detail_int8.bin"
+            ),
             384,
         ),
         NetworkSpec(

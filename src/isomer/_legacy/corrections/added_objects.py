@@ -14,13 +14,13 @@ import numpy as np
 
 from isomer._legacy.corrections.change_model import ChangeModel, Keys
 from isomer._legacy.corrections.click_regions import find_regions
+from isomer._legacy.corrections.detail import FormerDetailRefiner
 from isomer._legacy.corrections.shot_frames import FLOW_SIDE, ShotFrame
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Mask, Probability, to_probability, touched_regions
 from isomer.media import LabelMap
 from isomer.media.labels import object_ids, resize_labels
-from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import EditedMaps
 from isomer.spool import probability_to_uint8
 
@@ -126,5 +126,5 @@ class AddedObject:
 
 
 @cache
-def _load_refiner() -> DetailRefiner:
-    return DetailRefiner(_DETAIL_SIZE)
+def _load_refiner() -> FormerDetailRefiner:
+    return FormerDetailRefiner(_DETAIL_SIZE)

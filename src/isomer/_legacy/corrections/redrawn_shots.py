@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 from isomer._legacy.corrections.click_regions import find_cells
 from isomer._legacy.corrections.close_up import CloseUp
 from isomer._legacy.corrections.corrected_frame import CorrectedFrame
+from isomer._legacy.corrections.detail import FormerDetailRefiner
 from isomer._legacy.corrections.redrawing import Redrawer, replace_object
 from isomer._legacy.corrections.references import Reference, nearest_memories, select_references
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
@@ -28,7 +29,6 @@ from isomer.media.annotations.rle import decode_rle
 from isomer.media.images.resize import downscale, network_size
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.networks.sam2 import PointKind
-from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracked_object import EditedMaps, FrameTime
 from isomer.runtime import Runtime
 from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
@@ -65,7 +65,7 @@ class ShotRedrawer:
         threshold: float,
         has_detail: bool,
     ) -> None:
-        self._add_detail = DetailRefiner(_SIZE // 2 if has_detail else 0, Runtime(precision="float"))
+        self._add_detail = FormerDetailRefiner(_SIZE // 2 if has_detail else 0, Runtime(precision="float"))
         self._read_frames, self._maps, self._labels, self._threshold = read_frames, maps, labels, threshold
         self._positions = {frame.index: n for n, frame in enumerate(times)}
         self._ids: list[int] = []  # of the objects that are being redrawn
