@@ -141,8 +141,9 @@ def _find_central(tracker: Tracker, position: int, detections: Sequence[Detectio
     if coverage(taken, center) > RULES.max_taken:
         return []
     proposals = Proposals(close_up, center & ~taken)
-    free = (
-        c for c in proposals.candidates if coverage(taken, c.mask) < 0.5 and coverage(c.mask, rim) < RULES.min_share
-    )
+    # The detector often has the box of a thing that it cannot name, where SAM 2's points give only its parts.
+    doubted = (thing.box for thing in detections if thing.score < RULES.certainty and overlap(CENTER, thing.box) > 0.5)
+    candidates = [*proposals.candidates, *(c for box in doubted for c in close_up.decode(box=box))]
+    free = (c for c in candidates if coverage(taken, c.mask) < 0.5 and coverage(c.mask, rim) < RULES.min_share)
     best = (whole.candidate for whole in proposals.rank(c for c in free if c.stability >= RULES.min_stability))
     return [Detection(box_around(c.mask), {UNKNOWN: c.quality}) for c in list(best)[:1] if c.mask.mean() > 0.01]
