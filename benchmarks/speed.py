@@ -27,7 +27,7 @@ PEERS = {
     "transcode": f"{_FFMPEG} -i {{video}} -c:v libx264 -preset superfast {{out}}.mp4",
     "MediaPipe": "{mediapipe} {script} {video} {photo} {out}.mp4",
     "VP9": f"{_FFMPEG} -i {{video}} -c:v libvpx-vp9 -pix_fmt yuva420p -deadline realtime -cpu-used 8 {{out}}.webm",
-    "ProRes": f"{_FFMPEG} -i {{video}} -c:v prores_aw -profile:v 4 -pix_fmt yuva444p10le {{out}}.mov",
+    "ProRes": f"{_FFMPEG} -i {{video}} -c:v prores_ks -q:v 1 -profile:v 4 -pix_fmt yuva444p10le {{out}}.mov",
 }
 """Commands to compare with. The alpha that ffmpeg encodes is opaque."""
 

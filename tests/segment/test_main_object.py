@@ -13,15 +13,12 @@ MAIN = np.s_[20:60, 20:60]
 @pytest.mark.parametrize(
     ("other_region", "value", "is_kept"),
     [
-        (np.s_[30:46, 100:116], 0.7, False),  # small, uncertain and far away
+        (np.s_[30:46, 100:116], 0.7, False),  # small and uncertain
         (np.s_[30:46, 100:116], 0.9, True),  # certain
-        (np.s_[30:46, 70:86], 0.7, True),  # near: a part of the main object, or what it carries
-        (np.s_[30:46, 70:86], 0.55, False),  # as near, but faint
-        (np.s_[30:46, 62:78], 0.55, True),  # as faint, but nearer
         (np.s_[30:60, 100:130], 0.7, True),  # almost as large
     ],
 )
-def test_uncertain_small_regions_far_from_the_main_object_are_left_out(
+def test_uncertain_small_regions_are_left_out(
     other_region: tuple[slice, slice], value: float, is_kept: bool
 ) -> None:
     probability = np.zeros((80, 140), np.float32)

@@ -1,4 +1,4 @@
-"""The rules around SAM 2, with a stand-in for it: key frames, sudden growth, and what a tracked mask leaves."""
+"""The rules around SAM 2, with a stand-in for it: key frames, and what a tracked mask leaves."""
 
 from unittest.mock import Mock, patch
 
@@ -116,16 +116,6 @@ def test_the_search_in_the_frame_of_a_prompt_begins_at_its_mask():
     tracker.close_up.return_value.find.return_value.logits = logits
     _Trail(tracker, {0: Reference(logits, None, is_exact=False)}).advance(0, np.zeros(logits.shape, bool))
     assert np.array_equal(tracker.close_up.call_args_list[0].args[1], logits > 0)
-
-
-@pytest.mark.parametrize(("areas", "is_tracked"), [((2, 6, 18, 50), True), ((2, 2, 45, 50), False)])
-def test_object_that_suddenly_grows_is_tracked_only_while_the_maps_contain_it(areas, is_tracked):
-    tracker, ramp = Mock(), np.arange(100, dtype=np.float32)[None]
-    trail = _Trail(tracker, {-1: Reference(2 - ramp, None, is_exact=True)})
-    for position, area in enumerate(areas):
-        tracker.close_up.return_value.find.return_value.logits = logits = area - ramp
-        result = trail.advance(position, (logits > 0) & (position < 3))
-    assert (result > 0).any() == is_tracked
 
 
 @pytest.mark.parametrize(

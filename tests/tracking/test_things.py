@@ -1,5 +1,7 @@
 """The sources of things; names; the detector's inputs and outputs."""
 
+from unittest.mock import patch
+
 import numpy as np
 import onnx
 import pytest
@@ -35,6 +37,14 @@ def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
     assert tracks == [right, left]
 
 
+def test_who_runs_past_a_spectator_does_not_become_the_spectator():
+    def sight(position, x, motion):
+        return Sighting(position, Detection((x, 0.3, 0.1, 0.5), {"person": 1}), motion)
+
+    frames = [[sight(0, 0.3, 1)], [sight(1, 0.32, 0), sight(1, 0.5, 1)]]
+    assert [sighting.motion for sighting in link_sightings(frames)[0].sightings] == [1, 1]
+
+
 def test_an_animal_at_rest_comes_before_what_seems_to_move_beside_it():
     frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (60 + 3 * n, 60))], 3), strict=True)
     things = find_things([frame.image for frame in frames], lambda _: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])
@@ -56,6 +66,16 @@ def test_an_unknown_thing_at_rest_in_the_middle_is_found_and_not_the_floor_below
     frames, truth = zip(*render_boxes(boxes, 2), strict=True)
     (thing,) = find_things([frame.image for frame in frames])
     assert iou(draw_box(thing.sightings[0].detection.box, truth[0].shape), truth[0] == 2) > 0.9
+
+
+def test_a_box_whose_name_is_doubted_is_proposed_as_an_unknown_thing():
+    ((frame, truth),) = render_boxes([MovingBox(RED, (220, 150), lambda n: (50, 20))], 1)
+    box, sam = box_around(truth > 0), ColorSam()
+    tracker = Tracker(sam, Shot(lambda _: [frame.image], range(1)))
+    with patch.object(sam, "decode", wraps=sam.decode) as decode:
+        sightings = detect_in_frame(tracker, 0, lambda _: [Detection(box, {"suitcase": 0.6})], None)
+    assert [sighting.detection.name for sighting in sightings] == ["suitcase", ""]
+    assert any(call.args[1][0][:2] == pytest.approx(box[:2]) for call in decode.call_args_list)
 
 
 @pytest.mark.parametrize("second_name", ["person", "bird"])

@@ -8,11 +8,10 @@ from contextlib import ExitStack
 from functools import cache, partial
 from typing import NamedTuple
 
-import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask, Probability, touched_regions
+from isomer.masks import Mask, Probability
 from isomer.media import LabelMap
 from isomer.media.labels import object_ids, resize_labels
 from isomer.objects.tracked_object import LazyMaps
@@ -145,6 +144,4 @@ class Canvas(ExitStack):
 
 def _select_rest(probability: Probability, mask: Mask, drawn: Mask) -> Mask:
     """Return what stays of the stream's main mask beside the tracked things: of two who touch, one may be tracked."""
-    rest = select_certain(subtract(mask, drawn), probability)
-    is_apart = ~touched_regions(rest, cv2.dilate(drawn.view(np.uint8), np.ones((9, 9), np.uint8)) > 0)
-    return (rest & is_apart) | select_large(rest, drawn, RULES.min_share)
+    return select_large(select_certain(subtract(mask, drawn), probability), drawn, RULES.min_share)

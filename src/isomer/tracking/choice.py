@@ -113,12 +113,13 @@ def _add_companions(first: Thing, others: Sequence[Thing]) -> list[Thing]:
 
 def _is_peer(thing: Thing, first: Thing) -> bool:
     """Whether a thing shares the scene with the most important one, joins it for good, or takes its place."""
-    is_alone = not thing.pair_boxes(first)
-    passes_by = not is_alone and thing.sightings[-1].position < first.sightings[-1].position
-    if thing.weight / len((first if passes_by else thing).sightings) < RULES.peer * first.weight / len(first.sightings):
+    if thing.weight / len(thing.sightings) < RULES.peer * first.weight / len(first.sightings):
         return False
-    if is_alone:
+    if not thing.pair_boxes(first):
         return True
+    stays = thing.sightings[-1].position >= first.sightings[-1].position
+    if not stays and 2 * len(thing.sightings) <= len(first.sightings):
+        return False
     # The hands and the lap of somebody who holds an animal are cut off by the frame.
     return kind_of(thing.name) == kind_of(first.name) or (kind_of(thing.name) in LIVING and not thing.is_cut_off)
 

@@ -16,14 +16,13 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
 from isomer.networks.sam2 import Memory, Sam2
 from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window, prefer_large
-from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points
+from isomer.tracking.geometry import box_around, cell_at, draw_box, draw_points
 from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
 _NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
 _TOLERANCE = 0.9  # fraction of the best agreement that a rough map needs
-_MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm
 _LARGE_BOX = 0.35  # fraction of the frame from which on SAM 2 may take the background for the content of a box
 _SPINE = (0.3, 0.55, 0.8)  # points down the middle of such a box, which are on the face and the body of a portrait
 _SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
@@ -85,7 +84,6 @@ class Tracker:
                 x, y, width, height = prompt.box
                 spine = [(x + width / 2, y + depth * height) for depth in _SPINE]
                 candidates += close_up.decode(spine, prompt.remove, prompt.box)
-            candidates = [c for c in candidates if not _surrounds(c.mask, inside)] or candidates
             best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
             return np.where(inside, best.logits, -CERTAIN)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
@@ -174,11 +172,10 @@ class _Trail:
         self._tracker, self._references = tracker, dict(references)
         self._mask: Mask | None = None  # of the frame before; None if the object was not visible
         self._memory: Memory | None = None
-        self._area = 0.0  # fraction of the frame to which the object has grown gradually
 
     def copy(self) -> _Trail:
         trail = _Trail(self._tracker, self._references)
-        trail._mask, trail._memory, trail._area = self._mask, self._memory, self._area
+        trail._mask, trail._memory = self._mask, self._memory
         return trail
 
     def advance(self, position: int, rough: Mask, clicks: Sequence[Prompt] = ()) -> Logits:
@@ -200,43 +197,24 @@ class _Trail:
         # A frame's own memory would repeat its errors.
         others = sorted(self._references.keys() - {position}, key=lambda other: (abs(other - position), other))
         memories = [self._references[other].memory for other in others[:_NEAREST] or self._references]
-        around = self._expect(rough)
+        around = rough if self._mask is None else touched_regions(rough, self._mask) | self._mask
         close_up = self._tracker.close_up(position, around)
         proposal = close_up.find(memories, self._memory)
         if not proposal or close_up.cuts_off(proposal.logits > 0):
             wider = self._tracker.close_up(position, around | (proposal.logits > 0) if proposal else around & False)
             if wider is not close_up:
                 close_up, proposal = wider, wider.find(memories, self._memory)
-        # In close-ups SAM 2 cannot compare sizes, so it may take somebody in front of the camera for the object.
-        area = float(np.mean(proposal.logits > 0)) if proposal else 0
-        largest = max(float(np.mean(reference.logits > 0)) for reference in self._references.values())
-        is_sudden = area > _MAX_GROWTH * max(self._area, largest)
-        self._area = 0 if is_sudden else area
-        if not proposal or not area or (is_sudden and iou(proposal.logits > 0, rough) < 0.5):
+        if not proposal or not (proposal.logits > 0).any():
             self._mask = self._memory = None
             return np.full(rough.shape, -CERTAIN, np.float32)
         self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
         return proposal.logits
-
-    def _expect(self, rough: Mask) -> Mask:
-        """Return where the object probably is: in the regions that it was in, unless these are too small for it."""
-        if self._mask is None:
-            return rough
-        regions = touched_regions(rough, self._mask)
-        return regions if regions.sum() > 0.7 * self._mask.sum() else regions | self._mask
 
 
 def _rate_in_box(candidate: Candidate, box: Mask) -> float:
     """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
     fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
     return candidate.quality + 2 * fit + 2 * candidate.stability
-
-
-def _surrounds(mask: Mask, box: Mask) -> bool:
-    """Whether a mask has the rim of a box without its middle: it is the background of what the box means."""
-    depth = depth_in(box)
-    rim, middle = (depth > 0.05 * depth.max()) & (depth < 0.2 * depth.max()), depth > 0.7 * depth.max()
-    return coverage(mask, rim) > 0.5 > coverage(mask, middle)
 
 
 def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:
