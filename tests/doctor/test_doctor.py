@@ -87,7 +87,7 @@ def test_json_report_has_details(capsys: Capture, shared_cache: Path) -> None:
     assert {"openvino", "onnx", "torch"} == set(BACKENDS[1:]) <= set(findings)
     for name in BACKENDS[1:]:
         if findings[name]["state"] == "ok":
-            assert findings[name]["details"]["similarity"] >= 0.97
+            assert findings[name]["details"]["similarity"] >= 0.98
             assert findings[name]["details"]["difference"] <= 0.004  # of 8-bit integers
     assert findings["cache"]["details"]["folder"] == str(shared_cache)
     assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()

@@ -18,9 +18,7 @@ MAIN = np.s_[20:60, 20:60]
         (np.s_[30:60, 100:130], 0.7, True),  # almost as large
     ],
 )
-def test_uncertain_small_regions_are_left_out(
-    other_region: tuple[slice, slice], value: float, is_kept: bool
-) -> None:
+def test_uncertain_small_regions_are_left_out(other_region: tuple[slice, slice], value: float, is_kept: bool) -> None:
     probability = np.zeros((80, 140), np.float32)
     probability[MAIN], probability[other_region] = 0.9, value
     result = keep_main_object(probability)

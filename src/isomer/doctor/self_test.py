@@ -24,9 +24,9 @@ _HOME = Path(str(resources.files("isomer"))) / "doctor"
 _CLIP = _HOME / "clip.mp4"
 _MAPS = _HOME / "maps.png"  # all frames, one below the other
 
-# OpenCV 4 and 5 differ by 0.04 levels and J 0.997, floats and 8-bit integers by J 0.988; wrong flow gives J 0.
+# OpenCV 4 and 5 differ by 0.04 levels and J 0.997, floats and 8-bit integers by 0.988; wrong smoothing gives 0.973.
 _DIFFERENCE = 1.0  # maximum mean difference from the stored maps, in levels of 0 to 255
-_SIMILARITY = 0.97  # minimum J with the stored masks in every frame
+_SIMILARITY = 0.98  # minimum J with the stored masks in every frame
 
 
 def check_backend(name: str) -> CheckResult:
