@@ -16,9 +16,10 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
 from isomer.tracking.clicks import ClickReader
 from isomer.tracking.close_up import Candidate
+from isomer.tracking.drawing import ignore_leaps
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
-from isomer.tracking.tracker import Reference, Tracker, _Trail
+from isomer.tracking.tracker import Reference, TrackedFrame, Tracker, _Trail
 
 
 def open_shot(speed, count):
@@ -116,6 +117,16 @@ def test_the_search_in_the_frame_of_a_prompt_begins_at_its_mask():
     tracker.close_up.return_value.find.return_value.logits = logits
     _Trail(tracker, {0: Reference(logits, None, is_exact=False)}).advance(0, np.zeros(logits.shape, bool))
     assert np.array_equal(tracker.close_up.call_args_list[0].args[1], logits > 0)
+
+
+@pytest.mark.parametrize(
+    ("areas", "erased"),
+    [((2, 6, 18, 50), (2, 6, 18, 50)), ((2, 45, 0, 50, 3), (2, 0, 0, 0, 3))],
+    ids=["nears", "leaps"],
+)
+def test_a_thing_to_erase_may_grow_but_not_leap(areas, erased):
+    frames = (TrackedFrame(n, (np.arange(100)[None] < area).astype(np.float32)) for n, area in enumerate(areas))
+    assert tuple(frame.probability.sum() for frame in ignore_leaps(frames)) == erased
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,20 @@ from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Prompt
 from isomer.tracking.tracker import TrackedFrame
 
+_MAX_GROWTH = 4  # times the largest area so far
+
+
+def ignore_leaps(frames: Iterable[TrackedFrame]) -> Iterator[TrackedFrame]:
+    """Yield tracked frames, but empty where the thing leaps in size: from a part, SAM 2 may go over to its whole."""
+    largest = None
+    for frame in frames:
+        area = float(np.mean(frame.probability >= 0.5))
+        if largest is not None and area > _MAX_GROWTH * largest:
+            yield frame._replace(probability=np.zeros_like(frame.probability))
+        else:
+            largest = max(largest or 0, area)
+            yield frame
+
 
 def draw_tracked(
     shot: Shot,

@@ -22,7 +22,7 @@ from isomer.objects.corrections import Correction
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
-from isomer.tracking.drawing import draw_tracked
+from isomer.tracking.drawing import draw_tracked, ignore_leaps
 from isomer.tracking.geometry import cell_at
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
@@ -312,6 +312,8 @@ class Session:
             return layers.mask if erases else layers.mask_of(prompt.object_id, prompt.source_id)
 
         frames = tracker.track(prompts, read_mask, () if erases else earlier)
+        if erases:  # or a click on a toy can erase the cat
+            frames = ignore_leaps(frames)
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
