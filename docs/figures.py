@@ -218,7 +218,7 @@ def draw_failures(model: str) -> None:
     videos = {
         "behind bars": frames_of(replace(scene, layers=[*scene.layers, fence]), range(10, 15)),
         "a balloon on a rope": [_add_balloon(image, mask) for image, mask, *_ in renderings],
-        "a slide that is not of one color": [_put_on_slide(image) for image, *_ in renderings],
+        "a small video on a slide": [_put_on_slide(image) for image, *_ in renderings],
     }
     results = [list(Segmenter(model)(frames))[2] for frames in videos.values()]
     cutouts = [np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64])) for result in results]

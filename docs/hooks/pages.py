@@ -18,11 +18,15 @@ from isomer.cli.main import build_parser
 _ROOT = Path(__file__).parents[2]
 _COMMANDS = "<!-- commands -->"
 _CARDS = "<!-- cards -->"
+_QUALITIES = "<!-- qualities -->"
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
-    """Add the page of figures to the site."""
+    """Add the page of figures to the site, with the table of the README."""
     figures = (_ROOT / "benchmarks" / "README.md").read_text(encoding="utf-8")
+    table = re.search(r"^\| \| everyday J.*?^$", (_ROOT / "README.md").read_text("utf-8"), re.MULTILINE | re.DOTALL)
+    assert table, "the README has no table of the qualities"
+    figures = figures.replace(_QUALITIES, table[0])
     files.append(File.generated(config, "benchmarks.md", content=figures.replace("](../docs/", "](")))
     return files
 
