@@ -88,7 +88,7 @@ QUALITY_PRESETS = {
     "default": QualityPreset(),
     "best": QualityPreset(key_interval=4, passes=3),
 }
-"""Presets from fast to accurate; benchmarks/README.md has their speed and accuracy."""
+"""Presets from fast to accurate; the README has their speed and accuracy."""
 
 MIN_APPEARANCE = 160
 """Size below which the appearance network has too few patches to help."""

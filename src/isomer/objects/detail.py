@@ -83,6 +83,7 @@ class DetailRefiner:
         return refined
 
     def _predict(self, network: NetworkFunction, inputs: Inputs, rough: Probability) -> Logits:
+        """Return the logits of a close-up; `_legacy` mixes in `rough`, the map of that part."""
         logits: Logits = network(inputs)[0][0]
         return logits
 

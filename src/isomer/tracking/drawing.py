@@ -15,7 +15,7 @@ from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Prompt
 from isomer.tracking.tracker import TrackedFrame
 
-_MAX_GROWTH = 4  # times the largest area so far
+_MAX_GROWTH = 4  # times the largest area so far, above which a tracked mask is of another thing
 
 
 def ignore_leaps(frames: Iterable[TrackedFrame]) -> Iterator[TrackedFrame]:

@@ -312,7 +312,7 @@ class Session:
             return layers.mask if erases else layers.mask_of(prompt.object_id, prompt.source_id)
 
         frames = tracker.track(prompts, read_mask, () if erases else earlier)
-        if erases:  # or a click on a toy can erase the cat
+        if erases:  # a click on a part must not erase the whole in other frames
             frames = ignore_leaps(frames)
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
