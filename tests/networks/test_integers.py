@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from isomer.media import open_frames
-from isomer.networks.appearance import create_inputs
+from isomer.networks.dinov2 import create_input
 from isomer.networks.sam2 import PointKind, Sam2
 from isomer.objects.detail import DetailRefiner
 from isomer.runtime import Runtime
@@ -56,11 +56,11 @@ def test_convolutions_compute_the_products_of_the_matrices() -> None:
     from isomer.runtime.integer_matrices import to_convolutions
     from isomer.runtime.openvino_core import core, to_float
 
-    path, inputs = NETWORKS["appearance"].locate(".onnx"), create_inputs(IMAGE, np.full_like(IMAGE, 255), 112)
+    path, inputs = NETWORKS["dinov2"].locate(".onnx"), {"image": create_input(IMAGE, 112)}
     converted = to_convolutions(core().read_model(path))
     assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 4 * 12
     expected, actual = (
-        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0][..., 4:]
+        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0][..., :384]
         for model in (to_float(core().read_model(path)), converted)
     )
     assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99

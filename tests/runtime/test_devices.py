@@ -80,7 +80,7 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monk
     segmenter = Segmenter(size=160, detail=64, flow="raft", backend="onnx", device="cuda:1", ahead=0)
     segmenter.warm_up(64, 64)
     assert len(list(segmenter([IMAGES[0], np.roll(IMAGES[0], 2, 0)]))) == 2
-    assert sorted(on_device) == ["appearance", "detail", "edges", "isomer_efficientnet_lite0", "raft_small"]
+    assert sorted(on_device) == ["appearance", "detail", "dinov2", "edges", "isomer_efficientnet_lite0", "raft_small"]
 
 
 def test_the_backend_and_the_device_of_a_batch_reach_the_flow(monkeypatch: Patch, color_network: None) -> None:

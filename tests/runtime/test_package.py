@@ -70,7 +70,7 @@ def test_weights_are_stored_once_and_in_float16(model: str) -> None:
     assert file.stat().st_size < file.with_suffix(".safetensors").stat().st_size / 5
 
 
-@pytest.mark.parametrize("name", [*NETWORKS["sam2"].files, *NETWORKS["appearance"].files])
+@pytest.mark.parametrize("name", [*NETWORKS["sam2"].files, "dinov2.onnx"])
 def test_converted_weights_of_others_state_that_they_were_changed(name: str) -> None:
     onnx = pytest.importorskip("onnx")
     assert "Apache License 2.0. Changed by" in onnx.load(BUNDLED_WEIGHTS / name).doc_string

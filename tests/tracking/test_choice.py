@@ -15,7 +15,10 @@ def link(*frames):
     """Return the things of frames that have a name, a box, a motion and perhaps more of a sighting for each."""
     return link_sightings(
         [
-            [Sighting(position, Detection(box, {name: 0.99}), *evidence) for name, box, *evidence in frame]
+            [
+                Sighting(position, Detection(box, {name: 0.99}), *evidence, has_stream=len(evidence) > 2)
+                for name, box, *evidence in frame
+            ]
             for position, frame in enumerate(frames)
         ]
     )
@@ -26,7 +29,7 @@ def main_names(*frames):
 
 
 def streamed(object_id, box):
-    return Thing([Sighting(0, Detection(box, {"": 1}), support=1)], object_id, is_detected=False)
+    return Thing([Sighting(0, Detection(box, {"": 1}), has_stream=True)], object_id, is_detected=False)
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,5 @@
 """The sources of things; names; the detector's inputs and outputs."""
 
-from unittest.mock import patch
-
 import numpy as np
 import onnx
 import pytest
@@ -9,8 +7,10 @@ from color_sam import ColorSam
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
 from isomer.flow.shot import Shot
+from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.networks.detector import Detection, Detector
+from isomer.networks.dinov2 import Dinov2
 from isomer.object_names import CATEGORY_IDS
 from isomer.object_selector import ObjectName, parse_selector
 from isomer.recipes.detr import build_detr
@@ -21,9 +21,13 @@ from isomer.tracking.tracker import Tracker
 from isomer.weights import NETWORKS
 
 
+def red_is_salient(image):
+    return (np.abs(image - np.array(RED)).max(2) < 45).astype(np.float32)
+
+
 def find_things(images, detect=lambda image: []):
     tracker = Tracker(ColorSam(), Shot(lambda positions: [images[n] for n in positions], range(len(images))))
-    return link_sightings([detect_in_frame(tracker, 0, detect, None)])
+    return link_sightings([detect_in_frame(tracker, 0, detect, red_is_salient)])
 
 
 def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
@@ -45,20 +49,22 @@ def test_who_runs_past_a_spectator_does_not_become_the_spectator():
     assert [sighting.motion for sighting in link_sightings(frames)[0].sightings] == [1, 1]
 
 
-def test_an_animal_at_rest_comes_before_what_seems_to_move_beside_it():
-    frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (60 + 3 * n, 60))], 3), strict=True)
+def test_an_animal_at_rest_comes_before_an_unknown_thing_beside_it():
+    frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (110, 60))], 2), strict=True)
     things = find_things([frame.image for frame in frames], lambda _: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])
     assert [thing.name for thing in things] == ["cow", ""]
 
 
-@pytest.mark.parametrize("speed", [0, 3])
-def test_what_moves_on_its_own_is_a_thing_without_a_name_but_a_pan_is_none(speed, monkeypatch):
-    monkeypatch.setattr("isomer.tracking.sources._find_central", lambda *_: [])
-    frames, truth = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (100 + speed * n, 60))], 3), strict=True)
-    things = find_things([frame.image[:, 2 * n : 300 + 2 * n].copy() for n, frame in enumerate(frames)])
-    assert [thing.name for thing in things] == [""] * bool(speed)
-    for thing in things:
-        assert iou(draw_box(thing.sightings[0].detection.box, (192, 300)), truth[0][:, :300] > 0) > 0.6
+def test_what_is_not_salient_is_no_thing_even_if_it_moves():
+    frames, _ = zip(*render_boxes([MovingBox(BLUE, (70, 60), lambda n: (100 + 3 * n, 60))], 3), strict=True)
+    assert not find_things([frame.image for frame in frames])
+
+
+def test_a_car_is_salient_and_the_land_around_it_is_not(scene):
+    image, mask = scene.render(0)
+    salience = resize_map(Dinov2().measure_salience(image), *mask.shape)
+    assert salience[mask > 0].mean() > 0.6
+    assert salience[mask == 0].mean() < 0.25
 
 
 def test_an_unknown_thing_at_rest_in_the_middle_is_found_and_not_the_floor_below_it():
@@ -68,14 +74,13 @@ def test_an_unknown_thing_at_rest_in_the_middle_is_found_and_not_the_floor_below
     assert iou(draw_box(thing.sightings[0].detection.box, truth[0].shape), truth[0] == 2) > 0.9
 
 
-def test_a_box_whose_name_is_doubted_is_proposed_as_an_unknown_thing():
-    ((frame, truth),) = render_boxes([MovingBox(RED, (220, 150), lambda n: (50, 20))], 1)
-    box, sam = box_around(truth > 0), ColorSam()
-    tracker = Tracker(sam, Shot(lambda _: [frame.image], range(1)))
-    with patch.object(sam, "decode", wraps=sam.decode) as decode:
-        sightings = detect_in_frame(tracker, 0, lambda _: [Detection(box, {"suitcase": 0.6})], None)
-    assert [sighting.detection.name for sighting in sightings] == ["suitcase", ""]
-    assert any(call.args[1][0][:2] == pytest.approx(box[:2]) for call in decode.call_args_list)
+@pytest.mark.parametrize(("score", "names"), [(0.6, {"suitcase", ""}), (0.99, {"suitcase"})])
+def test_a_salient_thing_is_unknown_unless_the_detector_is_sure_of_it(score, names):
+    frames, truth = zip(*render_boxes([MovingBox(RED, (120, 90), lambda n: (100, 50))], 2), strict=True)
+    things = find_things(
+        [f.image for f in frames], lambda _: [Detection(box_around(truth[0] > 0), {"suitcase": score})]
+    )
+    assert {thing.name for thing in things} == names
 
 
 @pytest.mark.parametrize("second_name", ["person", "bird"])

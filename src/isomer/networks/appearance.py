@@ -1,28 +1,18 @@
-"""Inputs of the network in `weights/appearance.onnx`, the same in training and in use."""
+"""The input of the head in `weights/appearance.onnx` beside DINOv2's features, the same in training and in use."""
 
 from __future__ import annotations
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.media.images.resize import network_size, resize_image
+from isomer.media.images.resize import resize_image
 
-_PATCH, _DETAIL = 14, 4  # pixels per patch and side of the two inputs, see `isomer.recipes.appearance.network`
+DETAIL = 4
+"""Pixels per patch and side of the small images that the head takes."""
 
 
-def create_inputs(image: NDArray[np.uint8], flow_image: NDArray[np.uint8], size: int) -> dict[str, NDArray[np.uint8]]:
-    """Return the inputs of a frame of h x w patches by name.
-
-    Args:
-        image: RGB image, uint8 [H, W, 3].
-        flow_image: Its flow as colors, uint8 [H, W, 3].
-        size: The large image gets about this many pixels squared.
-
-    Returns:
-        `image`, uint8 [1, 14 h, 14 w, 3], and `details`, the small image and flow image, uint8 [1, 4 h, 4 w, 6].
-    """
-    height, width = image.shape[:2]
-    columns, rows = (side // _PATCH for side in network_size(width, height, size, _PATCH, fewest=2))
-    small = columns * _DETAIL, rows * _DETAIL
-    details = np.concatenate([resize_image(image, small), resize_image(flow_image, small)], 2)
-    return {"image": resize_image(image, (columns * _PATCH, rows * _PATCH))[None], "details": details[None]}
+def create_details(
+    image: NDArray[np.uint8], flow_image: NDArray[np.uint8], rows: int, columns: int
+) -> NDArray[np.uint8]:
+    """Return an RGB image and its flow as colors, both uint8 [H, W, 3], for so many patches: [4 rows, 4 columns, 6]."""
+    return np.concatenate([resize_image(part, (columns * DETAIL, rows * DETAIL)) for part in (image, flow_image)], 2)

@@ -14,6 +14,7 @@ from isomer.masks import Window
 from isomer.media import Frame
 from isomer.media.labels import object_ids, resize_labels
 from isomer.networks.detector import load_detector
+from isomer.networks.dinov2 import load_dinov2
 from isomer.networks.sam2 import load_sam2
 from isomer.object_names import find_name
 from isomer.object_selector import list_names
@@ -67,7 +68,7 @@ def draw_choice(
     def find_things(positions: range) -> list[Thing]:
         samples, sightings = sample_positions(positions, *_SAMPLING.get(options.quality, _USUAL_SAMPLING)), []
         for position in samples if options.uses_detector else ():
-            evidence = None if options.commercial else streamed
+            evidence = load_dinov2(runtime).measure_salience if options.commercial else streamed
             sightings.append(detect_in_frame(open_tracker(positions), position, load_detector(runtime), evidence))
             on_progress(_SEEKING * position / len(streamed))
         detected = link_sightings(sightings)

@@ -11,7 +11,8 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import warp_backward
 from isomer.masks import Logits, Probability
-from isomer.networks.appearance import create_inputs
+from isomer.networks.appearance import create_details
+from isomer.networks.dinov2 import Dinov2
 from isomer.options import QualityPreset
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
@@ -27,14 +28,14 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Logits]
 
 def load_appearance_network(runtime: Runtime = Runtime(), size: int = QualityPreset.appearance) -> AppearanceFunction:
     """Load the network for inputs of about `size`² pixels; raises MissingPackageError without the backend."""
-    run = load_network("appearance", runtime, threads=max(usable_cores() // 2, 1))
+    threads = max(usable_cores() // 2, 1)
+    run, describe = load_network("appearance", runtime, threads=threads), Dinov2(runtime, threads)
 
     @timed("appearance")
     def compute(image: NDArray[np.uint8], flow_image: NDArray[np.uint8]) -> Logits:
-        [patches] = run(create_inputs(image, flow_image, size))
-        rows, columns = patches.shape[1:3]
-        quarters = patches[0, ..., :4].reshape(rows, columns, 2, 2)
-        return np.asarray(quarters.transpose(0, 2, 1, 3).reshape(2 * rows, 2 * columns), np.float32)
+        features = describe(image, size)
+        details = create_details(image, flow_image, *features.shape[:2])
+        return np.asarray(run({"features": features[None], "details": details[None]})[0][0, 0], np.float32)
 
     return compute
 

@@ -94,8 +94,9 @@ def _choose_in_shot(things: Sequence[Thing], named: Sequence[Thing], wish: Wish)
 def select_main(things: Sequence[Thing]) -> list[Thing]:
     """Return the most important thing, its peers, what belongs to these, and what else the stream has found."""
     candidates = [thing for thing in things if thing.is_supported or kind_of(thing.name) in LIVING]
+    candidates = candidates or [thing for thing in things if thing.is_certain]  # such as a train that fills the frame
     detected = [thing for thing in candidates if thing.is_detected and (thing.is_certain or not thing.has_stream)]
-    if not any(thing.is_supported for thing in detected):  # then the stream knows better
+    if all(thing.has_stream and not thing.is_supported for thing in detected):  # then the stream knows better
         detected = []
     main = _add_companions(detected[0], [t for t in detected[1:] if t.is_certain or not t.name]) if detected else []
     streamed = [thing for thing in things if thing.object_id and thing not in main]

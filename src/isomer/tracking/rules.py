@@ -33,17 +33,12 @@ class ChoiceRules:
     thing_weight: float = 0.15
     motion_weight: float = 1.5
     # weight of a main thing, and weight or area of one that gets an ID or is redrawn, as parts of the largest
-    peer: float = 0.3
+    peer: float = 0.25
     bystander: float = 0.1
     # things of its kind at rest from which on they are the audience of one that moves, not partners who pause
     crowd: int = 4
     # change in gray levels below which a person or an animal is a picture
     still: float = 1.0
-    # highest score of what only moves: beside a known thing that is nearly always water or parallax
-    unknown_score: float = 0.4
-    # part of the frame's middle that known things may have, and stability of an unknown one there
-    max_taken: float = 0.3
-    min_stability: float = 0.75
 
 
 RULES = ChoiceRules()

@@ -1,8 +1,8 @@
-"""The sources of things: the stream's objects, the detector's boxes, what moves on its own, and what SAM 2 proposes."""
+"""The sources of things: the stream's objects, the detector's boxes, and what DINOv2 finds salient."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 
 import cv2
 import numpy as np
@@ -10,11 +10,12 @@ from numpy.typing import NDArray
 
 from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
-from isomer.masks import Mask, iou
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask, Probability, iou
 from isomer.media.labels import resize_labels
 from isomer.networks.detector import Detection
 from isomer.results import Results
-from isomer.tracking.geometry import box_around, coverage, draw_box, overlap
+from isomer.tracking.geometry import box_around, coverage, draw_box, overlap, spread_points, subtract
 from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
 from isomer.tracking.things import CENTER, FURNITURE, UNKNOWN, Sighting, Thing, is_same_box, kind_of
@@ -22,6 +23,7 @@ from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals
 
 Detect = Callable[[NDArray[np.uint8]], list[Detection]]
+Salience = Callable[[NDArray[np.uint8]], Probability]
 
 _CENSUS = 48  # frames of a shot in which the areas of the objects are counted
 
@@ -47,13 +49,13 @@ def list_stream_things(results: Results, positions: Sequence[int]) -> list[Thing
     things = []
     for object_id in find_main_ids(results, results.shot_at(positions[0])):
         boxes = {n: box_around(mask) for n in positions if (mask := results.labels[n] == object_id).any()}
-        sightings = [Sighting(n, Detection(box, {UNKNOWN: 1}), support=1) for n, box in boxes.items()]
+        sightings = [Sighting(n, Detection(box, {UNKNOWN: 1}), support=1, has_stream=True) for n, box in boxes.items()]
         things += [Thing(sightings, object_id, is_detected=False)] if sightings else []
     return things
 
 
-def detect_in_frame(tracker: Tracker, position: int, detect: Detect, streamed: Results | None) -> list[Sighting]:
-    """Return the detector's things in a frame; without the results of the stream, unknown ones too."""
+def detect_in_frame(tracker: Tracker, position: int, detect: Detect, evidence: Results | Salience) -> list[Sighting]:
+    """Return the detector's things in a frame; with salience in place of the stream's results, an unknown one too."""
     shot = tracker.shot
     image, other = shot.image(position), shot.image(_find_neighbor(shot, position))
     moving, difference = find_own_motion(image, other), cv2.cvtColor(cv2.absdiff(image, other), cv2.COLOR_RGB2GRAY)
@@ -61,14 +63,17 @@ def detect_in_frame(tracker: Tracker, position: int, detect: Detect, streamed: R
     for detection in detect(image):
         if not any(_is_repetition(detection, earlier) for earlier in detections):
             detections.append(detection)
-    if streamed is None:
-        detections += list(_find_moving(moving, detections)) or _find_central(tracker, position, detections)
-    main = None if streamed is None else _read_main_mask(streamed, position)
+    if isinstance(evidence, Results):
+        main = _read_main_mask(evidence, position)
+    else:
+        salience = resize_map(evidence(image), *shot.map_shape(position))
+        main = salience > 0.5
+        detections += _find_unknown(tracker, position, detections, salience)
 
     def describe(detection: Detection) -> Sighting:
         change = float(difference[draw_box(detection.box, difference.shape)].mean())
-        support = None if main is None else _measure_support(main, detection.box)
-        return Sighting(position, detection, _measure_motion(moving, detection.box), change, support)
+        motion, support = _measure_motion(moving, detection.box), _measure_support(main, detection.box)
+        return Sighting(position, detection, motion, change, support, has_stream=isinstance(evidence, Results))
 
     return list(map(describe, detections))
 
@@ -111,39 +116,23 @@ def _measure_support(mask: Mask, box: Box) -> float:
     return iou(draw_box(box_around(mask & inside), mask.shape), inside) * min(4 * coverage(mask, inside), 1)
 
 
-def _find_moving(moving: Mask, detections: Sequence[Detection]) -> Iterator[Detection]:
-    """Yield the largest region that moves on its own, unless it is a detected thing."""
-    closed = cv2.morphologyEx(moving.view(np.uint8), cv2.MORPH_CLOSE, np.ones((5, 5), np.uint8))
-    count, labels = cv2.connectedComponents(closed)
-    if count < 2:
-        return
-    region = labels == 1 + np.bincount(labels.ravel())[1:].argmax()
-    known = (thing.box for thing in detections if thing.name not in FURNITURE)
-    if region.mean() < 0.002 or any(coverage(draw_box(box, region.shape), region) > 0.4 for box in known):
-        return
-    # Leaves, water and parallax move in many places, and in ragged shapes.
-    box = box_around(region)
-    score = coverage(region, moving) * min(2 * coverage(region, draw_box(box, region.shape)), 1)
-    if score > 0.3:
-        yield Detection(box, {UNKNOWN: RULES.unknown_score * score})
-
-
-def _find_central(tracker: Tracker, position: int, detections: Sequence[Detection]) -> list[Detection]:
-    """Return the best whole that stands free in the middle of the frame, unless a detected thing has that place."""
-    shape = tracker.shot.map_shape(position)
-    center, rim = draw_box(CENTER, shape), ~draw_box((0.005, 0.005, 0.99, 0.99), shape)
-    known = [thing for thing in detections if thing.score >= RULES.certainty and thing.name not in FURNITURE]
-    close_up = tracker.close_up(position, np.zeros(shape, bool))
-    taken = np.zeros(shape, bool)
-    for thing in known:
-        if coverage(draw_box(thing.box, shape), center):
-            taken |= max(close_up.decode(box=thing.box), key=lambda c: c.quality + c.stability).mask
-    if coverage(taken, center) > RULES.max_taken:
+def _find_unknown(
+    tracker: Tracker, position: int, detections: Sequence[Detection], salience: Probability
+) -> list[Detection]:
+    """Return the most salient whole in the middle of the frame, unless detected things have that place."""
+    is_salient, center, taken = salience > 0.5, draw_box(CENTER, salience.shape), np.zeros(salience.shape, bool)
+    if not is_salient[center].any():
         return []
-    proposals = Proposals(close_up, center & ~taken)
-    # The detector often has the box of a thing that it cannot name, where SAM 2's points give only its parts.
-    doubted = (thing.box for thing in detections if thing.score < RULES.certainty and overlap(CENTER, thing.box) > 0.5)
-    candidates = [*proposals.candidates, *(c for box in doubted for c in close_up.decode(box=box))]
-    free = (c for c in candidates if coverage(taken, c.mask) < 0.5 and coverage(c.mask, rim) < RULES.min_share)
-    best = (whole.candidate for whole in proposals.rank(c for c in free if c.stability >= RULES.min_stability))
-    return [Detection(box_around(c.mask), {UNKNOWN: c.quality}) for c in list(best)[:1] if c.mask.mean() > 0.01]
+    close_up = tracker.close_up(position, taken)
+    for thing in detections:
+        if thing.score >= RULES.certainty and thing.name not in FURNITURE and overlap(CENTER, thing.box):
+            taken |= max(close_up.decode(box=thing.box), key=lambda c: c.quality + c.stability).mask
+    free = subtract(is_salient, taken)
+    if coverage(taken, center & is_salient) > 0.5 or not free[center].any():
+        return []
+    _, regions = cv2.connectedComponents(free.view(np.uint8))
+    region = regions == np.bincount(regions.ravel(), (salience * (free & center)).ravel()).argmax()
+    candidates = Proposals(close_up, region).candidates
+    candidates += close_up.decode(spread_points(region, 3), box=box_around(region))
+    mask = max(candidates, key=lambda c: c.quality + c.stability + 2 * iou(c.mask, region)).mask
+    return [Detection(box_around(mask), {UNKNOWN: float(salience[region].mean()) ** 0.5})] if mask.any() else []

@@ -33,12 +33,13 @@ class Sighting(NamedTuple):
     detection: Detection
     motion: float = 0.0  # 0 if it moves with the background, up to 1
     change: float = inf  # mean difference in its box to a frame nearby, in gray levels
-    support: float | None = None  # how well the stream's main mask fills its box, 0 to 1; None without the stream
+    support: float = 1.0  # how well the stream's main mask fills its box, or else the salient pixels; 0 to 1
+    has_stream: bool = False
 
     @property
     def weight(self) -> float:
-        """Importance: the prominence, up to twice if the stream shows the thing."""
-        return self.prominence * (1 + (self.support or 0))
+        """Importance: the prominence, up to twice with support."""
+        return self.prominence * (1 + self.support)
 
     @property
     def prominence(self) -> float:
@@ -110,12 +111,12 @@ class Thing:
     @property
     def has_stream(self) -> bool:
         """Whether the stream is among the sources."""
-        return self.sightings[0].support is not None
+        return self.sightings[0].has_stream
 
     @property
     def is_supported(self) -> bool:
-        """Whether the stream's main mask shows it, if there is one."""
-        return bool(np.mean([1 if s.support is None else s.support for s in self.sightings]) >= RULES.support)
+        """Whether the stream's main mask shows it or, without the stream, whether it is salient."""
+        return bool(np.mean([sighting.support for sighting in self.sightings]) >= RULES.support)
 
     @property
     def is_cut_off(self) -> bool:

@@ -108,13 +108,16 @@ NETWORKS = {
         ),
         NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx",), 384),
         NetworkSpec(
-            "appearance",
-            "keeps objects whole",
-            License(f"{APACHE.name} AND {NON_COMMERCIAL.name}", False),
-            ("appearance.onnx",),
+            "appearance", "keeps objects whole", NON_COMMERCIAL, ("appearance.onnx",), 256, ("float32", "bfloat16")
+        ),
+        NetworkSpec(
+            "dinov2",
+            "describes what is seen",
+            APACHE,
+            ("dinov2.onnx", "dinov2_salience.npy"),
             256,
             ("float32", "bfloat16", "int8"),
-            quantized=("appearance.onnx",),
+            quantized=("dinov2.onnx",),
         ),
         NetworkSpec(
             "sam2",

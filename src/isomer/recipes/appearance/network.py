@@ -11,14 +11,10 @@ import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
-PATCH = 14
-"""Height and width in pixels of a patch, for which there is one token."""
+from isomer.networks.dinov2 import PATCH
 
 WIDTH = 384
 """Number of channels of a token."""
-
-DETAIL = 4
-"""Pixels per patch and side of the small images that `ObjectHead` takes."""
 
 _CHANNELS = 128  # of `ObjectHead`
 _BLOCKS, _HEADS = 12, 6

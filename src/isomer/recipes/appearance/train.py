@@ -4,7 +4,7 @@ r"""Trains the head of the appearance network on features of DINOv2, which stays
         --videos data/video/davis-train --images data/static/duts
 
 The samples are those of `isomer train`. Their features are computed once and stay in memory, 0.5 MB each, so the steps
-are cheap. `isomer.recipes.appearance.convert` joins both files.
+are cheap. `isomer.recipes.appearance.convert` converts both files.
 """
 
 from __future__ import annotations
@@ -24,8 +24,9 @@ from safetensors.torch import load_file, save_file
 from torch import Tensor
 
 from isomer.datasets.masks import UNKNOWN
-from isomer.networks.appearance import create_inputs
-from isomer.recipes.appearance.network import DETAIL, DINOv2Small, ObjectHead, convert_published, scale_details
+from isomer.networks.appearance import DETAIL, create_details
+from isomer.networks.dinov2 import create_input
+from isomer.recipes.appearance.network import DINOv2Small, ObjectHead, convert_published, scale_details
 from isomer.recipes.arguments import create_parser, list_videos, run_recipe
 from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.build import build_samples
@@ -51,15 +52,15 @@ class Sample(NamedTuple):
 def encode_samples(encoder: DINOv2Small, samples: TrainingSamples, count: int) -> Iterator[Sample]:
     """Yield the first samples with their features."""
     for sample in map(samples.__getitem__, range(count)):
-        inputs = create_inputs(sample.frame, sample.flow, math.isqrt(sample.mask.size))
+        image = create_input(sample.frame, math.isqrt(sample.mask.size))
         with torch.inference_mode():
-            features = torch.cat(encoder(torch.from_numpy(inputs["image"])), -1)[0].half().numpy()
+            features = torch.cat(encoder(torch.from_numpy(image)), -1)[0].half().numpy()
         size = 2 * features.shape[1], 2 * features.shape[0]
         target, known = (
             np.asarray(cv2.resize(values.astype(np.float32), size, interpolation=cv2.INTER_AREA), np.float32)
             for values in (sample.mask == 255, sample.mask != UNKNOWN)
         )
-        yield Sample(features, inputs["details"][0], target, known)
+        yield Sample(features, create_details(sample.frame, sample.flow, *features.shape[:2]), target, known)
 
 
 class BatchSampler:

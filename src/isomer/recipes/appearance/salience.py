@@ -1,0 +1,72 @@
+"""Fits the salience of DINOv2's patches: a logistic regression from their features to the masks of main objects.
+
+    python -m isomer.recipes.appearance.salience dinov2_salience.npy --videos FOLDER
+
+So few parameters need only some dozens of clips, and such a number can be had under terms that allow commercial use.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import cv2
+import numpy as np
+import torch
+import torch.nn.functional as F
+from numpy.typing import NDArray
+
+from isomer.datasets.sequences import VideoSequence
+from isomer.files import atomic_path
+from isomer.media.images.files import read_image
+from isomer.networks.dinov2 import Dinov2
+from isomer.recipes.arguments import create_parser, list_videos, run_recipe
+
+_PENALTY = 0.01  # of the squared weights; so much, because it has to hold for kinds of things that no clip shows
+
+Values = NDArray[np.float32]
+
+
+def fit(features: Values, targets: Values, steps: int) -> Values:
+    """Return a weight for each channel of features [n, c], then the bias, for targets [n] in [0, 1]."""
+    mean, deviation = features.mean(0), features.std(0) + 1e-6
+    inputs, truth = torch.from_numpy((features - mean) / deviation), torch.from_numpy(targets)
+    weights = torch.zeros(len(mean) + 1, requires_grad=True)
+    optimizer = torch.optim.LBFGS([weights], max_iter=steps, line_search_fn="strong_wolfe")
+
+    def compute_loss() -> torch.Tensor:
+        optimizer.zero_grad()
+        loss = F.binary_cross_entropy_with_logits(inputs @ weights[:-1] + weights[-1], truth)
+        loss = loss + _PENALTY * weights[:-1].square().sum()
+        loss.backward()  # type: ignore[no-untyped-call]
+        return loss
+
+    optimizer.step(compute_loss)  # type: ignore[no-untyped-call]
+    slopes, bias = weights.detach().numpy()[:-1] / deviation, weights[-1].item()
+    return np.append(slopes, bias - slopes @ mean).astype(np.float32)
+
+
+def _encode(network: Dinov2, video: VideoSequence) -> Iterator[tuple[Values, Values]]:
+    """Yield the features of each frame that has a mask, with the object's part of each patch; every second mirrored."""
+    for number, frame in enumerate(frame for frame in video.frames if frame.stem in video.masks):
+        image, mask = (np.ascontiguousarray(x[:, :: (-1) ** number]) for x in (read_image(frame), video.mask(frame)))
+        features = network(image)
+        target = cv2.resize(mask / np.float32(255), features.shape[1::-1], interpolation=cv2.INTER_AREA)
+        yield features.reshape(target.size, -1), np.asarray(target, np.float32).ravel()
+
+
+def main() -> None:
+    """Fit and write the weights."""
+    parser = create_parser(__doc__, steps=60)
+    parser.add_argument("weights", type=Path, help="output file, .npy")
+    arguments = parser.parse_args()
+    if arguments.images or not (videos := list_videos(arguments)):
+        parser.error("give --videos, and no --images")
+    network = Dinov2()
+    features, targets = zip(*(sample for video in videos for sample in _encode(network, video)), strict=True)
+    with atomic_path(arguments.weights) as temporary:
+        np.save(temporary, fit(np.concatenate(features), np.concatenate(targets), arguments.steps))
+
+
+if __name__ == "__main__":
+    run_recipe(main)
