@@ -51,4 +51,4 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
     first, second = (line.split() for line in capsys.readouterr().out.splitlines())
     assert (first[1], second[1]) == ("30/30", "60/60")
     assert float(second[-1]) < float(first[-1])
-    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 5)
+    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 6)

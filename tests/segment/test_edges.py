@@ -78,13 +78,21 @@ def test_an_outline_that_a_user_drew_stays_unless_a_matte_is_requested() -> None
     assert np.abs(refine(image, drawn, "matte").alpha - disc).sum() < 0.8 * np.abs(drawn / 255 - disc).sum()
 
 
-def test_a_steep_and_certain_map_gets_soft_edges_but_keeps_its_mask() -> None:
+def test_a_steep_and_certain_map_is_aligned_too() -> None:
     image, disc = draw_disc(120, 160)
     steep = cv2.blur(probability_to_uint8(np.roll(disc, 3, axis=1)), (2, 2))
     frame = refine(image, steep)
     assert np.abs(frame.alpha_values() / 255 - disc).sum() < 0.8 * np.abs(steep / 255 - disc).sum()
-    assert frame.mask()[steep == 255].all()
-    assert not frame.mask()[steep == 0].any()
+
+
+def test_a_rope_that_the_map_has_too_wide_is_kept_and_drawn_thin() -> None:
+    image, disc = draw_disc(200, 320)
+    rope = cv2.line(np.zeros_like(disc), (225, 90), (315, 20), 1, 1)
+    image[rope > 0] = 230
+    values = np.maximum(coarsen(disc), probability_to_uint8(cv2.GaussianBlur(3 * rope, (0, 0), 1.2).clip(0, 1)))
+    mask, beside = refine(image, values).mask()[:, 240:], (rope == 0)[:, 240:]
+    assert mask[~beside].mean() > 0.9
+    assert mask[beside].sum() < 0.5 * (values > 127)[:, 240:][beside].sum()
 
 
 def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:
@@ -129,7 +137,8 @@ def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_r
             ).sum()
         runs.append(len(calls))
     assert runs[1] <= max_runs * runs[0]
-    assert errors[1] < 1.15 * errors[0]
+    outline = 12 * 2 * np.pi * (200 // 3)
+    assert (errors[1] - errors[0]) / 255 / outline < 0.03  # pixels; an outline that stood still would be off by 0.17
 
 
 def test_edges_forget_the_frames_before_an_anchor() -> None:

@@ -39,7 +39,6 @@ _MARGIN = 8  # cells between the outline and the border of its tile, at least
 _BATCH = 2  # tiles per network call
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
-_CERTAIN = 5  # distance of a map from 0 or 255 up to which a cell stays on its side
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
@@ -138,7 +137,7 @@ class EdgeRefiner:
         grid = first = self._run(image, values, cell, tiles)
         if self._edges == "matte" and cell > 1:
             grid = self._run(image, _enlarge(first, image), (cell + 1) // 2, tiles)
-        alpha = _enlarge(_keep_certain_sides(grid, values), image)
+        alpha = _enlarge(grid, image)
         return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
 
     def _run(self, image: DecodedImage, values: Image, cell: int, tiles: _Tiles) -> _Grid:
@@ -184,15 +183,6 @@ class EdgeRefiner:
 
 def _find_outline(mask: NDArray[np.bool_]) -> Image:
     return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, _NEIGHBORS), np.uint8)
-
-
-def _keep_certain_sides(grid: _Grid, values: Image) -> _Grid:
-    """Let cells of which the map is certain become soft, but not change sides: a wheel has the color of the road."""
-    rough = np.asarray(cv2.resize(values, grid.alpha.shape[::-1]), np.uint8)
-    alpha = grid.alpha.copy()
-    np.maximum(alpha, 0.5 + _HAZE, out=alpha, where=rough >= 255 - _CERTAIN)
-    np.minimum(alpha, 0.5 - _HAZE, out=alpha, where=rough <= _CERTAIN)
-    return grid._replace(alpha=alpha)
 
 
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:

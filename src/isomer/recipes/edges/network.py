@@ -30,6 +30,8 @@ class EdgeNetwork(nn.Module):
         self.down4 = _convolution(half, quarter, 3, 2)
         self.down8 = nn.Sequential(_convolution(quarter, eighth, 3, 2), _convolution(eighth, eighth))
         self.down16 = nn.Sequential(_convolution(eighth, sixteenth, 3, 2), _convolution(sixteenth, sixteenth))
+        self.context8 = _Residual(eighth)
+        self.context16 = nn.Sequential(_Residual(sixteenth), _Residual(sixteenth))
         self.narrow16 = _convolution(sixteenth, eighth, 1)
         self.up8 = _convolution(eighth, quarter)
         self.embed, self.embed_color = nn.Conv2d(quarter, _EMBEDDING, 1), nn.Conv2d(4, _EMBEDDING, 1, bias=False)
@@ -56,7 +58,7 @@ class EdgeNetwork(nn.Module):
         x2 = self.stem(inputs)
         x4 = self.down4(x2)
         x8 = self.down8(x4)
-        x8 = self.up8(x8 + _double(self.narrow16(self.down16(x8))))
+        x8 = self.up8(self.context8(x8 + _double(self.narrow16(self.context16(self.down16(x8))))))
         x4 = self.up4(x4 + _double(x8) + self.read_votes(self._collect_votes(x4, x8, small)))
         line = self._apply_line(self._fit_line(x4, small), blocks)
         x2 = F.relu(self.read_line(line) + self.read_stem(x2) + _double(x4))
@@ -93,6 +95,19 @@ class EdgeNetwork(nn.Module):
         products = blocks * F.conv2d(line, self.get_buffer("to_directions"))
         values = F.conv2d(products, self.get_buffer("to_sums")) + F.conv2d(line, self.get_buffer("to_offsets"))
         return values.clamp(-1.5, 1.5)
+
+
+class _Residual(nn.Module):
+    """Two convolutions that add to their input, at first nothing. At coarse strides they cost little time."""
+
+    def __init__(self, width: int) -> None:
+        super().__init__()
+        self.first, self.second = _convolution(width, width), nn.Conv2d(width, width, 3, padding=1, bias=False)
+        nn.init.zeros_(self.second.weight)
+
+    def forward(self, x: Tensor) -> Tensor:
+        total: Tensor = x + self.second(self.first(x))
+        return total
 
 
 def _create_constants() -> dict[str, Tensor]:

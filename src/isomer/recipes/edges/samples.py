@@ -12,6 +12,7 @@ from isomer.synthetic.scene import Image
 from isomer.training.simulated_motion import smooth_noise
 
 _REAL = 0.5  # fraction of the samples with the stream's map; the others have their true mask with simulated errors
+_ROPE_SEEN = 0.75  # fraction of the samples with ropes whose map shows these
 _OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
 
 
@@ -25,19 +26,22 @@ def find_outline(scene: Image) -> Image:
 
 
 def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image]:
-    """Return a tile, uint8 [TILE, TILE, 4], and the same place at twice the size with true alpha as fourth channel."""
+    """Return a tile, uint8 [TILE, TILE, 4], and the same place at twice the size: RGB, alpha, and ropes."""
     center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
     top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
     crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], int(rng.integers(4)))[:: rng.choice((-1, 1))]
     large, streamed = np.ascontiguousarray(crop[..., :4]), np.ascontiguousarray(crop[..., 4])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
+    ropes = cv2.resize(np.ascontiguousarray(crop[..., 5]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
     if rng.random() < _REAL and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
         rough = _simulate_map(rng, tile[..., 3] / np.float32(255))
+    if ropes.any() and rng.random() < _ROPE_SEEN:
+        rough = np.maximum(rough, _simulate_ropes(rng, ropes))
     tile[..., 3] = np.clip(255 * rough + 0.5, 0, 255)
-    return tile, large
+    return tile, np.dstack([large, crop[..., 5]])
 
 
 def _draw_recoloring(rng: np.random.Generator) -> Values:
@@ -65,6 +69,13 @@ def _simulate_map(rng: np.random.Generator, alpha: Values) -> Values:
     softness = np.exp(rng.uniform(-1, 0.5) + 0.4 * smooth_noise(rng, TILE, 2, 5)) * (1 + error / 4)
     rough = cv2.GaussianBlur(np.asarray(0.5 + 0.5 * np.tanh(depth / (2 * softness)), np.float32), (0, 0), 0.8)
     return _displace(rng, np.asarray(rough, np.float32), error / 2)
+
+
+def _simulate_ropes(rng: np.random.Generator, ropes: Values) -> Values:
+    """Return a map that has ropes too wide, and faint in places."""
+    wide = cv2.GaussianBlur(ropes, (0, 0), rng.uniform(0.6, 1.6))
+    strength = rng.uniform(0.7, 1.6) + 0.25 * smooth_noise(rng, TILE, 2, 8)
+    return _displace(rng, np.asarray((strength * wide / (wide.max() + 0.02)).clip(0, 1), np.float32), rng.random())
 
 
 def _displace(rng: np.random.Generator, rough: Values, reach: float) -> Values:

@@ -11,6 +11,7 @@ import numpy as np
 from isomer.masks import iou
 from isomer.pipeline import Segmenter
 from isomer.recipes.edges.hair import Values, add_hair
+from isomer.recipes.edges.ropes import draw_ropes
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
@@ -25,6 +26,7 @@ SIDE = 384
 _PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, with their light and shadows
 _CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
 _HAIRY = 0.6  # fraction with hair
+_ROPED = 0.2  # fraction with ropes on the object, and with wires behind it
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
 _MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
@@ -44,17 +46,20 @@ class SceneMaker:
         self._streams = [Segmenter(size=size, detail=size, appearance=0, edges="map", ahead=0) for size in (128, 192)]
 
     def __call__(self, rng: np.random.Generator) -> Image:
-        """Return a scene, uint8 [SIDE, SIDE, 5]: RGB, alpha, and the stream's map, which is 0 if the stream failed."""
+        """Return a scene, uint8 [SIDE, SIDE, 6]: RGB, alpha, the stream's map or else 0, and the alpha of ropes."""
         if rng.random() < _PHOTOGRAPHED:
             colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
             front, background = colors * alpha[..., None], colors
         else:
             front, alpha = self._draw_object(rng)
             background = self._draw_background(rng, front.sum((0, 1)) / (alpha.sum() + 1))
+        color, ropes = draw_ropes(rng, alpha * (rng.random() < _ROPED))
+        ropes = _blur(ropes, rng.uniform(0.3, 1)) * (1 - alpha)
+        front, alpha = front + ropes[..., None] * color, alpha + ropes
         image = _record(rng, front + (1 - alpha[..., None]) * background)
         rough = self._segment(rng, image, alpha, background.clip(0, 255).astype(np.uint8))
         is_found = iou(rough >= 0.5, alpha >= 0.5) >= _MIN_IOU
-        return np.dstack([image, probability_to_uint8(alpha), probability_to_uint8(rough) * is_found])
+        return np.dstack([image, *map(probability_to_uint8, (alpha, rough * is_found, ropes))])
 
     def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values]:
         """Return the colors of an object times its alpha, and the alpha."""
@@ -87,6 +92,9 @@ class SceneMaker:
         if rng.random() < _CLUTTERED:
             clutter = np.roll(_draw_shape(rng), rng.integers(SIDE, size=2).tolist(), (0, 1))[..., None]
             background = background + clutter * (self._draw_surface(rng) - background)
+        if rng.random() < _ROPED:
+            color, wires = draw_ropes(rng, np.ones((SIDE, SIDE), np.float32))
+            background = background + wires[..., None] * (color - background)
         if rng.random() < _PLAIN:
             background = background + rng.uniform(0.7, 1) * (_blur(background, 25) - background)
         if rng.random() < 0.25:  # dark hair before dark trees

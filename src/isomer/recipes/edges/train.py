@@ -37,8 +37,9 @@ from isomer.training.ema import MovingAverage
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
 _RATE = 4e-3
 _TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
+_ROPE_WEIGHT = 8  # of a rope's pixels, beside that of all: they are so few that erasing them would cost nothing
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
-_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.7 MB
+_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.9 MB
 _POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
 _TEXTURE_INTERVAL = 8  # frames between the textures of a video
 _SAVE_EVERY = 500  # steps
@@ -84,7 +85,9 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         # The second pass of the step before shares the batch, so that both have the same batch statistics.
         outputs = network(torch.cat([tiles, fine]))
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
-        errors = torch.cat([compute_errors(alpha, truth), compute_errors(outputs[_BATCH:, :1], fine_truth)])
+        errors = compute_errors(alpha, truth)
+        errors = errors + _ROPE_WEIGHT * ((truth - alpha).relu() * (targets[:, None, ..., 4] / 255)).mean((1, 2, 3))
+        errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_truth)])
         loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
         loss.backward()  # type: ignore[no-untyped-call]
@@ -93,7 +96,7 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         average.update(network, step)
         losses.append(loss.item())
         middle = slice(TILE // 2, -TILE // 2)
-        fine, fine_truth = targets[:_FINE, middle, middle].clone(), truth[:_FINE, :, middle, middle]
+        fine, fine_truth = targets[:_FINE, middle, middle, :4].clone(), truth[:_FINE, :, middle, middle]
         fine[..., 3] = (255 * alpha.detach()[:_FINE, 0, middle, middle].clamp(0, 1)).round()
         if step % _SAVE_EVERY == 0 or step == steps:
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
@@ -153,7 +156,7 @@ def main() -> None:
     torch.set_flush_denormal(True)  # softmax yields such numbers, and processors are slow with them
     network = EdgeNetwork()
     if arguments.init:
-        network.load_state_dict(load_file(arguments.init))
+        network.load_state_dict(load_file(arguments.init), strict=False)  # new residual blocks change nothing
     pool = ScenePool(SceneMaker(objects, textures), arguments.weights.with_suffix(".scenes"))
     export_edges(train(network, pool, arguments.steps, arguments.weights), arguments.weights.with_suffix(".onnx"))
 
