@@ -166,3 +166,11 @@ def test_a_proposer_gives_each_object_its_own_id():
 def test_bad_input_is_refused(act, message):
     with pytest.raises(InputError, match=message):
         act()
+
+
+def test_a_click_on_a_missing_part_adds_nothing_on_the_far_side_of_the_object():
+    columns = np.arange(WIDTH)
+    with open_session([(truth == 1) * np.uint8(abs(columns - 68) < 20) for truth in TRUTH]) as session:
+        mask = session.click(2, 32, 95)
+    assert mask[(TRUTH[2] == 1) & (columns < 68)].mean() > 0.95
+    assert not mask[:, 100:].any()

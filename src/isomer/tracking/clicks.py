@@ -85,13 +85,21 @@ class ClickReader:
         clicked, shown = draw_points(prompt.add, self._shape), self.layers.mask
         close_up = self._look(prompt.position, clicked)
         remove = [*prompt.remove, *self._recall(prompt.add, is_shown=False)]
-        area = clicked
-        if not all(shown[cell_at(point, self._shape)] for point in prompt.add):
+        area, is_missing = clicked, not all(shown[cell_at(point, self._shape)] for point in prompt.add)
+        if is_missing:
             area = area | prefer_large(self._filter(close_up.decode(prompt.add, remove), prompt.add, remove)).mask
         area = area | touched_regions(shown, distance_to(area) <= _TOUCH)
         proposals = Proposals(close_up, area, prompt.add, remove)
         things = self._filter(proposals.candidates, prompt.add, remove)
-        return proposals.rank(self._filter(things + proposals.redraw_best(things), prompt.add, remove))
+        wholes = proposals.rank(self._filter(things + proposals.redraw_best(things), prompt.add, remove))
+        return [w._replace(candidate=self._complete(w.candidate, clicked)) for w in wholes] if is_missing else wholes
+
+    def _complete(self, thing: Candidate, clicked: Mask) -> Candidate:
+        """Return a thing that adds to an object only at the points: with a paw, SAM 2 may take the blanket as well."""
+        if not self._find_covered(thing.mask):
+            return thing
+        added = subtract(thing.mask, self.layers.mask)
+        return thing._replace(logits=np.where(added & ~touched_regions(added, clicked), -CERTAIN, thing.logits))
 
     def _rank_removed(self, prompt: Prompt) -> list[Whole]:
         """Return the things at the points, without the best whole elsewhere, which stays whatever is meant."""
