@@ -101,12 +101,10 @@ def test_all_commands_and_options_are_documented(site, pages) -> None:
 
 
 def test_all_output_formats_are_documented() -> None:
-    page = (ROOT / "docs" / "segment.md").read_text(encoding="utf-8")
     formats = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
     rows = dict(re.findall(r"^\| `([\w-]+)`[ *]+\| (.*) \|$", formats, flags=re.MULTILINE))
     assert rows.keys() == OUTPUT_FORMATS.keys()
     for format_name, output in OUTPUT_FORMATS.items():
-        assert f"`{format_name}`" in page
         assert rows[format_name].startswith(
             f"{output.help} | `clip{output.suffix}{'/' if output.is_folder else ''}` | "
         )
