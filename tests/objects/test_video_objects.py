@@ -57,6 +57,12 @@ def test_similar_objects_visible_together_get_different_ids() -> None:
     assert assigned_ids(boxes, 20) == {1: {1}, 2: {2}}
 
 
+@pytest.mark.parametrize(("size", "second_id"), [((50, 80), 2), ((8, 8), 1)], ids=["companion", "shoe"])
+def test_what_stays_near_in_other_colors_is_a_part_only_if_it_is_tiny(size: tuple[int, int], second_id: int) -> None:
+    boxes = [MovingBox(RED, (60, 90), lambda t: (40 + t, 40)), MovingBox(BLUE, size, lambda t: (112 + t, 50))]
+    assert assigned_ids(boxes, 8) == {1: {1}, 2: {second_id}}
+
+
 def test_object_split_by_posts_has_one_id() -> None:
     """Posts split the object from the first frame on, for longer than the tracker's patience."""
     box = MovingBox(RED, (130, 90), lambda t: (60 + t, 60))

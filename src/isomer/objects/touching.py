@@ -14,10 +14,8 @@ from isomer.media import LabelMap
 from isomer.media.labels import extend_labels
 from isomer.objects.color_histogram import COLOR_COUNT, ColorIndices, normalize_counts
 
-_MIN_VISIBLE = 0.25
-"""Fraction of an object that must be visible to measure its motion; otherwise it is assumed to move on."""
-_MIN_DIFFERENCE = 1.0
-"""Difference between the motions of two objects, in pixels per frame, that shows which one is in front."""
+MIN_VISIBLE = 0.25
+"""Fraction of an object that must be visible to find it by its pixels; otherwise it is assumed to move on."""
 
 _COLOR_WEIGHT, _MOTION_WEIGHT = 2.0, 4.0
 """Weight of colors and motion at a pixel; the last silhouette and the warped labels have weight 1 each."""
@@ -50,7 +48,7 @@ class ObjectState:
 
     def measure_motion(self, flow: Flow) -> None:
         """Update the motion from the flow to the previous frame at the visible pixels, float32 [N, 2]."""
-        if len(flow) and len(flow) >= _MIN_VISIBLE * self.silhouette.sum():
+        if len(flow) and len(flow) >= MIN_VISIBLE * self.silhouette.sum():
             self.motion = -np.median(flow, axis=0).astype(np.float64)
 
     def place_silhouette(self, window: Window) -> NDArray[np.bool_]:
@@ -86,7 +84,7 @@ def divide_region(
         silhouette = state.place_silhouette(window) & inside
         for other in np.unique(seeds[silhouette]).tolist():
             both = silhouette & (seeds == other)
-            if other == 0 or _is_in_front(object_id, other, touching, warped[both], flow[both]):
+            if other == 0 or _is_in_front(object_id, other, touching, flow[both]):
                 seeds[both] = object_id
     nearest = extend_labels(seeds) if seeds.any() else np.full(inside.shape, next(iter(touching)), np.uint8)
     pixel_count = np.maximum(cv2.blur(inside.astype(np.float32), _SMOOTHING), _MIN_FREQUENCY)
@@ -100,10 +98,8 @@ def divide_region(
     return np.asarray(np.array(list(touching), np.uint8)[np.argmax(evidence, axis=0)], np.uint8)
 
 
-def _is_in_front(object_id: int, other: int, touching: dict[int, ObjectState], warped: LabelMap, flow: Flow) -> bool:
-    """Return whether an object hides another one where their silhouettes overlap: `warped` [N] and `flow` [N, 2]."""
+def _is_in_front(object_id: int, other: int, touching: dict[int, ObjectState], flow: Flow) -> bool:
+    """Return whether an object hides another one where their silhouettes overlap, by the flow there, [N, 2]."""
     motion, other_motion = touching[object_id].motion, touching[other].motion
-    if np.linalg.norm(motion - other_motion) < _MIN_DIFFERENCE:
-        return bool((warped == object_id).sum() > (warped == other).sum())
     visible_motion = -np.median(flow, axis=0)
     return bool(np.linalg.norm(visible_motion - motion) < np.linalg.norm(visible_motion - other_motion))

@@ -13,12 +13,10 @@ from isomer.flow import Flow
 from isomer.media import LabelMap, SegmentedFrame
 from isomer.objects.color_histogram import ColorIndices, count_colors, quantize_colors
 from isomer.objects.mask_regions import MaskRegions
-from isomer.objects.touching import ObjectState, divide_region
+from isomer.objects.touching import MIN_VISIBLE, ObjectState, divide_region
 
 _MIN_OVERLAP = 0.1
 """Fraction of the smaller of a region and an object that must coincide for the region to belong to the object."""
-_MIN_VISIBLE = 0.25
-"""Fraction of a touching object that must be visible for its pixels, not its last silhouette, to find its region."""
 
 
 class ObjectTracker:
@@ -91,7 +89,7 @@ class ObjectTracker:
         sizes = np.zeros(256, np.int64)
         for object_id, state in self.objects.items():
             sizes[object_id] = state.silhouette.sum()
-            if not state.is_alone and overlap[:, object_id].sum() < _MIN_VISIBLE * sizes[object_id]:
+            if not state.is_alone and overlap[:, object_id].sum() < MIN_VISIBLE * sizes[object_id]:
                 overlap[:, object_id] = regions.count_covered(state.place_silhouette(regions.whole_frame))
         belongs = (overlap > 0) & (overlap >= _MIN_OVERLAP * np.minimum(regions.areas[:, None], sizes))
         main_region = np.where(belongs, overlap, 0).argmax(axis=0)

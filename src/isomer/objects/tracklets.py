@@ -32,28 +32,18 @@ from isomer.media.labels import object_ids
 from isomer.objects.color_histogram import COLOR_COUNT, ColorHistogram, ColorIndices, count_colors, normalize_counts
 from isomer.objects.touching import ObjectState
 
-# Scores of groups in the same frames. Distances are fractions of the larger group's size, the diagonal of its box.
-_MAX_GAP_TOUCHING, _MAX_GAP = 0.35, 0.25  # gap at which the score is 0, for groups that touch in some frame and others
+# A score is the margin that a measure has to its limit. Distances are fractions of the larger group's size, the
+# diagonal of its box.
+_MAX_GAP = 0.3  # between two parts of an object
 _TOUCHING = 5  # pixels of a gap that still counts as touching
-_GAP_WEIGHT = 8.0  # score per unit of the gap
-_MAX_SWING = 0.6  # change of the offset between the centers that costs nothing
-_SWING_WEIGHT = 8.0  # cost per unit of a larger change, if the groups are apart:
+_MAX_SWING = 0.6  # change of the offset between the centers; a larger one counts if the groups are apart:
 _APART_GAP = 0.15  # gap above which they are apart in a frame
 _APART_FRACTION = 0.2  # fraction of such frames for the full cost; a post that an object passes separates it briefly
-_SAME_TIME_LIMITS = (-12.0, 3.0)  # of the score
-_FULL_WEIGHT_FRAMES = 6  # common frames for the full score
-
-# Scores of groups in different frames.
 _MAX_MISSING = 0.34  # fraction of the smaller group's colors that the larger may lack
-_COLOR_WEIGHT = 10.0  # difference in score between lacking no color and lacking all
 _MAX_FREQUENCY_RATIO = 3  # a color may be so many times as frequent in a part as in the whole
-_FULL_WEIGHT_AREA = 0.025  # area over all frames, as a fraction of a frame, for the full score
-_OTHER_TIME_LIMITS = (-1.0, 3.0)  # of the score
-_SAME_TRACK_SCORE = 2.0  # added if the tracker took both for the same object
-
+_SAME_TRACK_SCORE = 0.25  # added for groups in different frames if the tracker took both for the same object
 _PERCENTILE = 90  # of sizes and gaps over the frames: some frames are wrong
 _MIN_AREA = 0.01  # area of an object over all frames, as a fraction of a frame; smaller groups join another or none
-_MIN_JOIN_SCORE = -3.0  # score that a small group needs to join another one
 _MAX_COMPARED = 600  # the largest tracklets are compared with each other, the rest only with their groups
 
 # Columns of `Tracklet.places`: area and sums of x and y of all pixels; then left, top, -right and -bottom, so that the
@@ -152,7 +142,7 @@ class Tracklets:
             scores = [_score(other, group) for other in large[:_MAX_COMPARED]]
             for neighbor in group.gaps.keys() & joined.keys():  # two that look alike may be visible together
                 scores[joined[neighbor]] = min(scores[joined[neighbor]], _score(self._create_group(neighbor), group))
-            if scores and max(scores) >= (0 if is_large else _MIN_JOIN_SCORE):
+            if scores and max(scores) >= 0:
                 best = int(np.argmax(scores))
                 objects[best].extend(group.tracklets)
                 joined |= dict.fromkeys(group.tracklets if is_large else (), best)
@@ -264,27 +254,24 @@ def _score(first: _Group, second: _Group) -> float:
     many, few = (first, second) if len(first.tracklets) > len(second.tracklets) else (second, first)
     gap_series = [many.gaps[tracklet] for tracklet in few.tracklets if tracklet in many.gaps]
     if not gap_series:
-        has_same_track = bool(first.tracks & second.tracks)
-        return float(np.clip(color_score, *_OTHER_TIME_LIMITS)) + _SAME_TRACK_SCORE * has_same_track
+        return color_score + _SAME_TRACK_SCORE * bool(first.tracks & second.tracks)
     gaps = reduce(lambda merged, series: merged.merge(series, 0), gap_series)
     size = max(first.size, second.size)
-    is_touching = gaps.values.min() <= _TOUCHING
-    max_gap = _MAX_GAP_TOUCHING if is_touching else _MAX_GAP
-    score = _GAP_WEIGHT * (max_gap - np.percentile(gaps.values, _PERCENTILE) / size)
+    score = _MAX_GAP - float(np.percentile(gaps.values, _PERCENTILE)) / size
     offsets = first.centers(gaps.frames) - second.centers(gaps.frames)
     swing = float(np.linalg.norm(np.ptp(offsets, axis=0))) / size
     apart = float(np.mean(gaps.values > max(_TOUCHING, _APART_GAP * size)))
-    score -= _SWING_WEIGHT * max(0, swing - _MAX_SWING) * min(1, apart / _APART_FRACTION)
-    if not is_touching:
+    score -= max(0, swing - _MAX_SWING) * min(1, apart / _APART_FRACTION)
+    if gaps.values.min() > _TOUCHING and min(first.area, second.area) >= _MIN_AREA:  # a shoe has colors of its own
         score += min(0, color_score)
-    return float(np.clip(score, *_SAME_TIME_LIMITS)) * min(1, (len(gaps.frames) + 2) / _FULL_WEIGHT_FRAMES)
+    return score
 
 
 def _score_colors(first: _Group, second: _Group) -> float:
     """Return how similar the colors of two groups are: above 0 if the larger has most colors of the smaller."""
     part, whole = (first, second) if first.area < second.area else (second, first)
     missing = 1 - float(np.minimum(part.histogram, _MAX_FREQUENCY_RATIO * whole.histogram).sum())
-    return min(1, part.area / _FULL_WEIGHT_AREA) * _COLOR_WEIGHT * (_MAX_MISSING - missing)
+    return _MAX_MISSING - missing
 
 
 def _measure_place(mask: NDArray[np.uint8]) -> tuple[float, ...]:
