@@ -18,12 +18,12 @@ from isomer.media import Frame
 _SLOW, _FAST = 1 / 256, 1 / 64
 """Speed of the fastest pixels, as a fraction of the diagonal, below which the temporal step doubles, because the colors
 of the flow fade (see `motion_scale`), and above which it halves."""
-_MAX_MOTION = 20 / 256
+MAX_MOTION = 20 / 256
 """Motion of the fastest pixels between two key frames, as a fraction of the diagonal.
 
 On six sequences of DAVIS it makes 37 % of the frames key frames.
 """
-CALM_DISTANCE, _CALM_MOTION = 6, 12 / 256
+CALM_DISTANCE, CALM_MOTION = 6, 12 / 256
 """Key frames that are more frames apart than the first have no more motion between them than the second."""
 
 ANCHOR_INTERVAL = 48
@@ -76,7 +76,7 @@ def select_key_frames(
         key_interval: Largest distance between key frames; 1 makes all frames key frames, above 12 it counts as 12.
         is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
-    max_motion = 2 * _MAX_MOTION if is_sparse else _MAX_MOTION
+    max_motion = 2 * MAX_MOTION if is_sparse else MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
         yield from _process_shot((item[1:] for item in shot), estimator, max_step, both, key_interval, max_motion)
 
@@ -135,7 +135,7 @@ def _process_shot(
             elif motion > _FAST:
                 step = max(step // 2, 1)
             speed = max(motion, 1e-9) / max(key.steps[0], 1)
-            distance = min(max_motion / speed, max(_CALM_MOTION / speed, CALM_DISTANCE), key_interval)
+            distance = min(max_motion / speed, max(CALM_MOTION / speed, CALM_DISTANCE), key_interval)
             to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
             next_key = position + min(max(int(distance), 1), to_anchor)
         past.appendleft(upcoming.popleft()[1])

@@ -12,6 +12,7 @@ from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.cuts import is_blank
 from isomer.flow.dis import DISFlow
 from isomer.flow.interpolation import interpolate
+from isomer.flow.key_frames import CALM_DISTANCE, CALM_MOTION, MAX_KEY_DISTANCE, MAX_MOTION
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability, iou
 from isomer.media import Frame
@@ -19,12 +20,8 @@ from isomer.media.images.resize import downscale, network_size
 
 MAP_SIZE = 512
 """Maps of a shot have about as many pixels as a square of this side; its images have up to four times as many."""
-KEY_INTERVAL = 12
-"""Largest distance between two key frames, in frames; only calm shots reach it."""
 _BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
 _CACHED_BLOCKS = 4  # two for each direction of tracking; at most 300 MB
-_MAX_MOTION = 0.06  # of the fastest pixels between two key frames, as a fraction of the diagonal
-_CALM_MOTION, _CALM_INTERVAL = 0.03, 6  # the same between key frames that are more than so many frames apart
 _MIN_AGREEMENT = 0.8  # IoU of the masks of two key frames, moved to their middle, from which on they are interpolated
 
 
@@ -41,7 +38,7 @@ class Shot:
         self,
         read_images: Callable[[range], Iterable[NDArray[np.uint8]]],
         positions: range,
-        key_interval: int = KEY_INTERVAL,
+        key_interval: int = MAX_KEY_DISTANCE,
     ) -> None:
         self.positions = positions
         self._key_interval = key_interval
@@ -114,7 +111,7 @@ class Shot:
             step = float(speed / np.hypot(*gray.shape))
             motion += step
             is_due = position - keys[-1] >= self._key_interval or position == self.positions[-1]
-            limit = _MAX_MOTION if position - keys[-1] < _CALM_INTERVAL else _CALM_MOTION
+            limit = MAX_MOTION if position - keys[-1] < CALM_DISTANCE else CALM_MOTION
             if is_due or motion + step > limit:  # the next frame would be too far
                 keys.append(position)
                 motion = 0.0

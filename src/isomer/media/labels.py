@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 LabelMap = NDArray[np.uint8]
 """Object ID at each pixel, uint8 [H, W]; 0 is background."""
+MAX_ID = 255
 
 
 def object_ids(labels: LabelMap) -> list[int]:

@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame, LabelMap, SegmentedFrame
+from isomer.media.labels import MAX_ID
 from isomer.objects.color_histogram import quantize_colors
 from isomer.objects.tracked_object import FrameTime, LazyMaps, TrackedObject, describe_object
 from isomer.objects.tracker import ObjectTracker
@@ -24,8 +25,6 @@ from isomer.objects.tracklets import Tracklets
 from isomer.objects.video_objects import VideoObjects, tracking_size
 from isomer.options import VideoOptions
 from isomer.spool import Spool
-
-_MAX_OBJECTS = 255
 
 
 class VideoTracker:
@@ -69,10 +68,10 @@ class VideoTracker:
         """Return the objects of all frames so far; of more than 255 the largest."""
         groups = self._tracklets.objects()
         areas = [sum(sum(self._tracklets[tracklet].areas) for tracklet in group) for group in groups]
-        largest = np.argsort(np.negative(areas), kind="stable")[:_MAX_OBJECTS]
-        if len(groups) > _MAX_OBJECTS:
+        largest = np.argsort(np.negative(areas), kind="stable")[:MAX_ID]
+        if len(groups) > MAX_ID:
             warnings.warn(
-                f"{len(groups)} objects, but only the largest {_MAX_OBJECTS} get IDs; choose a part (start, end)",
+                f"{len(groups)} objects, but only the largest {MAX_ID} get IDs; choose a part (start, end)",
                 stacklevel=2,
             )
         kept = dict(enumerate((groups[index] for index in sorted(largest)), start=1))

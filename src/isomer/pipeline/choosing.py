@@ -9,7 +9,8 @@ from functools import partial
 import cv2
 import numpy as np
 
-from isomer.flow.shot import KEY_INTERVAL, Shot
+from isomer.flow.key_frames import MAX_KEY_DISTANCE
+from isomer.flow.shot import Shot
 from isomer.masks import Window
 from isomer.media import Frame
 from isomer.media.labels import object_ids, resize_labels
@@ -55,7 +56,7 @@ def draw_choice(
         InputError: The detector cannot be downloaded, or finds nothing of a name to keep.
     """
     runtime, preset, streamed = Runtime.from_options(options), options.preset_values, canvas.streamed
-    interval = preset.key_interval if options.key_interval else min(2 * preset.key_interval, KEY_INTERVAL)
+    interval = preset.key_interval if options.key_interval else min(2 * preset.key_interval, MAX_KEY_DISTANCE)
     trackers: dict[range, Tracker] = {}  # only the last one, with its features
 
     def open_tracker(positions: range) -> Tracker:

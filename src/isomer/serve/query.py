@@ -11,12 +11,12 @@ from fastapi.dependencies.models import Dependant
 from pydantic import Field, WrapValidator
 
 from isomer.errors import suggestion
+from isomer.media.labels import MAX_ID
 from isomer.media.writing.background import BUILT_IN_BACKGROUNDS
 from isomer.option_group import Option, get_options
 from isomer.options import VideoOptions
 from isomer.serve.jobs import UPLOADED
 
-_MAX_OBJECTS = 255  # maximum number of objects in a request
 _MAX_TEXT = 40  # maximum number of characters of an outline
 
 
@@ -68,7 +68,7 @@ def _parameter_type(name: str, option: Option) -> object:
     if name == "outline":
         return Annotated[str | None, Query(max_length=_MAX_TEXT, description=option.description)]
     if option.kind is tuple:
-        return Annotated[Sequence[str], Query(max_length=_MAX_OBJECTS, description=option.description)]
+        return Annotated[Sequence[str], Query(max_length=MAX_ID, description=option.description)]
     if option.choices:
         return Annotated[Literal[option.choices], Query(description=option.description)]
     limits: dict[str, Any] = {}

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Mask, Probability
 from isomer.media import LabelMap
-from isomer.media.labels import object_ids, resize_labels
+from isomer.media.labels import MAX_ID, object_ids, resize_labels
 from isomer.objects.tracked_object import LazyMaps
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
@@ -27,8 +27,6 @@ from isomer.tracking.rules import RULES
 from isomer.tracking.sources import find_main_ids
 from isomer.tracking.things import Thing, is_same_box, kind_of
 from isomer.tracking.tracker import Tracker
-
-_MAX_ID = 255
 
 
 class DrawnFrame(NamedTuple):
@@ -54,7 +52,7 @@ class Canvas(ExitStack):
         super().__init__()
         self.objects: dict[int, Choice] = {}
         self.streamed = streamed
-        self._free_ids: list[int] = sorted({*range(1, _MAX_ID + 1)} - {obj.id for obj in streamed.objects.objects})
+        self._free_ids: list[int] = sorted({*range(1, MAX_ID + 1)} - {obj.id for obj in streamed.objects.objects})
         self._layers: dict[Role, Results] = {}  # apart, because the box of a lap has the cat on it too
         self._find_main_ids = cache(partial(find_main_ids, streamed))
         self._redrawn: dict[range, set[int]] = {}  # by shot: the stream's IDs that a tracked thing stands for
@@ -136,9 +134,7 @@ class Canvas(ExitStack):
         taken = self._redrawn.get(shot, ())
         same = (n for n, other in self.objects.items() if other.thing.name == choice.thing.name and n not in taken)
         if not (object_id := next(same, 0)):
-            warnings.warn(
-                f"more than {_MAX_ID} objects, so some are left out; choose a part (start, end)", stacklevel=2
-            )
+            warnings.warn(f"more than {MAX_ID} objects, so some are left out; choose a part (start, end)", stacklevel=2)
         return object_id
 
 

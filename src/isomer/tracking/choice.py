@@ -145,7 +145,7 @@ def _belong_together(thing: Thing, other: Thing) -> bool:
 
 def _is_ridden(box: Box, body: Box) -> bool:
     is_above = body[1] < box[1] and box[0] < body[0] + body[2] / 2 < box[0] + box[2]
-    return is_above and max(overlap(box, body), overlap(body, box)) > RULES.min_share
+    return is_above and overlap(box, body) > 0
 
 
 def _select_bystanders(things: Sequence[Thing], main: Sequence[Thing]) -> list[Thing]:

@@ -22,7 +22,6 @@ _CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT
 _MARGIN = 0.2  # space around the object, as a fraction of its longer side
 _MIN_SIDE = 0.35  # of a close-up, as a fraction of the frame's shorter side
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
-_MIN_QUALITY = 0.4  # estimated IoU below which a mask is of something else
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
 _BIAS = np.float32(0.3)  # added to all logits: at this size the network's masks are slightly too small
@@ -110,9 +109,7 @@ class CloseUp:
         """Return the object of other frames, with logits of the whole frame; None if it is not visible."""
         proposals = self._sam.decode(self._sam.attend(self._features, references, previous))
         best = max(proposals[1:], key=lambda proposal: proposal.quality)
-        if not best.is_visible or best.quality < _MIN_QUALITY:
-            return None
-        return best._replace(logits=self._paste(best.logits))
+        return best._replace(logits=self._paste(best.logits)) if best.is_visible else None
 
     def memorize(self, mask: Logits | Proposal) -> Memory:
         """Return the memory of the object's mask, a given one or that of `find`."""

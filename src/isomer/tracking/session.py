@@ -12,11 +12,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
-from isomer.flow.shot import KEY_INTERVAL, Shot
+from isomer.flow.key_frames import MAX_KEY_DISTANCE
+from isomer.flow.shot import Shot
 from isomer.masks import Mask, to_probability
 from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
-from isomer.media.labels import object_ids
+from isomer.media.labels import MAX_ID, object_ids
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.results import Results
@@ -30,8 +31,6 @@ from isomer.tracking.proposers import Proposer, propose_from_maps
 from isomer.tracking.rules import RULES
 from isomer.tracking.shots import read_images, store_empty_frames
 from isomer.tracking.tracker import TrackedFrame, Tracker
-
-_MAX_ID = 255
 
 
 class Session:
@@ -55,7 +54,7 @@ class Session:
         results: Results | None = None,
         *,
         detail: int = 256,
-        key_interval: int = KEY_INTERVAL,
+        key_interval: int = MAX_KEY_DISTANCE,
         runtime: Runtime = Runtime(),
     ) -> None:
         if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
@@ -224,8 +223,8 @@ class Session:
         if not (answer := reader.read(prompt, meaning)):
             return
         layers, (complete, logits) = reader.layers, answer
-        if complete.object_id > _MAX_ID:
-            raise InputError(f"no free object ID; correct one of the {_MAX_ID} objects")
+        if complete.object_id > MAX_ID:
+            raise InputError(f"no free object ID; correct one of the {MAX_ID} objects")
         probability = to_probability(2 * logits)
         if prompt.mask is not None and complete.mask is prompt.mask and prompt.mask.size >= logits.size:
             probability = prompt.mask.astype(np.float32)  # as it was painted, in all its detail

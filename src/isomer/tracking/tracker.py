@@ -22,7 +22,6 @@ from isomer.tracking.prompt import Box, Prompt
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
 _NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
-_TOLERANCE = 0.9  # fraction of the best agreement that a rough map needs
 _LARGE_BOX = 0.35  # fraction of the frame from which on SAM 2 may take the background for the content of a box
 _SPINE = (0.3, 0.55, 0.8)  # points down the middle of such a box, which are on the face and the body of a portrait
 _SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
@@ -142,8 +141,8 @@ class Tracker:
     def _create_references(self, prompts: Sequence[Prompt]) -> dict[int, Reference]:
         """Return the references by position.
 
-        A rough map gives one only if SAM 2 finds from it what most other rough maps show. So neither a frame with half
-        of the object does, nor one with a passer-by.
+        A rough map gives one only if SAM 2 finds from it what most other rough maps show. So neither a frame with a
+        piece of the object does, nor one with a passer-by.
         """
         references, roughs = {}, {}
         for prompt in prompts:
@@ -160,9 +159,8 @@ class Tracker:
             found = ((close_up.find(memories), mask) for n, (close_up, mask) in roughs.items() if n != position)
             return float(np.median([iou(result.logits > 0, mask) if result else 0 for result, mask in found] or [1]))
 
-        scores = {position: agreement(position) for position in roughs}
-        needed = max(_MIN_AGREEMENT, _TOLERANCE * max(scores.values(), default=0))
-        return {position: reference for position, reference in references.items() if scores.get(position, 1) >= needed}
+        wrong = {position for position in roughs if agreement(position) < _MIN_AGREEMENT}
+        return {position: reference for position, reference in references.items() if position not in wrong}
 
 
 class _Trail:
