@@ -174,20 +174,15 @@ def _on_checkerboard(image: NDArray[Any]) -> NDArray[Any]:
 
 
 def draw_objects(model: str) -> None:
-    """Show the overlay of two cars that drive, as one foreground and as objects."""
+    """Show the contact sheet of two cars that drive."""
     scene = with_second_car(_scene(5), _scene(3), drives=True)
     with tempfile.TemporaryDirectory() as folder:
-        frames, video = Path(folder) / "frames", Path(folder) / "overlay.mp4"
+        frames = Path(folder) / "frames"
         for frame in frames_of(scene, range(10, 22)):
             write_image(frames / f"{frame.name}.png", frame.image)
-        rendering = []
-        for objects in (False, True):
-            segment_video(frames, video, model=model, backend="torch", device="cpu", objects=objects)
-            rendering.append(next(islice(open_frames(video), 8, None)).image)
         sheet = Path(folder) / "sheet.png"
         find_objects(frames, VideoOptions(model=model, backend="torch", device="cpu"), sheet=sheet)
         _save("objects_sheet.jpg", read_image(sheet))
-    _grid("objects.jpg", [rendering], ["as one", "--objects"])
 
 
 def draw_edges(model: str) -> None:
