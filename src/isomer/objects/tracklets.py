@@ -32,7 +32,7 @@ from isomer.media.labels import object_ids
 from isomer.objects.color_histogram import COLOR_COUNT, ColorHistogram, ColorIndices, count_colors, normalize_counts
 from isomer.objects.touching import ObjectState
 
-# A score is the margin that a measure has to its limit. Distances are fractions of the larger group's size, the
+# A score says how far a measure stays below its limit. Distances are fractions of the larger group's size, the
 # diagonal of its box.
 _MAX_GAP = 0.3  # between two parts of an object
 _TOUCHING = 5  # pixels of a gap that still counts as touching
@@ -262,7 +262,8 @@ def _score(first: _Group, second: _Group) -> float:
     swing = float(np.linalg.norm(np.ptp(offsets, axis=0))) / size
     apart = float(np.mean(gaps.values > max(_TOUCHING, _APART_GAP * size)))
     score -= max(0, swing - _MAX_SWING) * min(1, apart / _APART_FRACTION)
-    if gaps.values.min() > _TOUCHING and min(first.area, second.area) >= _MIN_AREA:  # a shoe has colors of its own
+    # Other colors tell a companion from a part, but a tiny part such as a shoe may have its own.
+    if gaps.values.min() > _TOUCHING and min(first.area, second.area) >= _MIN_AREA:
         score += min(0, color_score)
     return score
 
