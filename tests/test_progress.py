@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import io
 import re
+import subprocess
 import sys
 
 import pytest
@@ -89,3 +90,17 @@ def test_best_shows_one_progress_for_the_stream_and_the_tracker(command, tmp_pat
     first_bar = counts[: counts.index(3) + 1]
     assert first_bar == sorted(first_bar)
     assert len(set(first_bar)) > 2
+
+
+def test_killed_worker_that_has_shown_no_bar_leaves_no_warning(tmp_path) -> None:
+    script = tmp_path / "parent.py"
+    script.write_text(
+        "import multiprocessing, os\n"
+        "from isomer.progress import Progress\n"
+        "def work():\n"
+        "    Progress(1, 'frame').write('working')\n"
+        "    os._exit(0)\n"
+        "if __name__ == '__main__':\n"
+        "    multiprocessing.get_context('spawn').Process(target=work).start()\n"
+    )
+    assert subprocess.run([sys.executable, script], capture_output=True, text=True).stderr == "isomer: working\n"

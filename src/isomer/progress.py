@@ -24,7 +24,8 @@ class Progress:
 
     def __init__(self, total: int | None, unit: str, *, shown: bool = True, title: str = "") -> None:
         is_terminal = sys.stderr is not None and sys.stderr.isatty()
-        self._bar = tqdm(desc=title, total=total, unit=unit, disable=not (shown and is_terminal), leave=False)
+        # Even a disabled bar creates a semaphore, and Python warns of it if the server kills the worker that has it.
+        self._bar = tqdm(desc=title, total=total, unit=unit, leave=False) if shown and is_terminal else None
         self._has_lines = shown and not is_terminal
         self._unit, self._prefix = unit, title and f"{title}: "
         self._total = total
@@ -33,7 +34,9 @@ class Progress:
 
     def step(self) -> None:
         """Count one more step."""
-        self._bar.update()
+        if self._bar is not None:
+            self._bar.total = self._total
+            self._bar.update()
         self._done += 1
         now = time.monotonic()
         if self._has_lines and now - self._last_line >= LINE_INTERVAL:
@@ -49,16 +52,18 @@ class Progress:
 
     def report(self, done: int, total: int) -> None:
         """Count one more step of a part of the work, which is step `done` of its `total`."""
-        self._bar.total = self._total = self._done + 1 + total - done
+        self._total = self._done + 1 + total - done
         self.step()
 
     def write(self, line: str) -> None:
         """Print a line, above the bar if there is one."""
         if sys.stderr is not None:
-            self._bar.write(f"isomer: {printable(line)}", file=sys.stderr)
+            write = print if self._bar is None else self._bar.write
+            write(f"isomer: {printable(line)}", file=sys.stderr)
 
     def __enter__(self) -> Progress:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._bar.close()
+        if self._bar is not None:
+            self._bar.close()
