@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from isomer.pipeline import Segmenter, segment_video
     from isomer.tracking.session import Session
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"
 
 __all__ = [
     "FlowEstimator",

@@ -24,6 +24,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "feather objects keep drop background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail help-all",
         "names commercial appearance",
+        "invert behind outline",
     ),
     "benchmark": (
         "video model size backend device key-interval batch against frames repeats rounds json plot",
@@ -37,6 +38,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "output fill-holes min-area grow shrink feather background fit premultiplied audio no-audio max-pixels quiet "
         "verbose",
         "overwrite format help-all",
+        "invert behind outline",
     ),
     "correct": (
         "",
@@ -64,6 +66,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "background fit premultiplied max-pixels quiet verbose",
         "overwrite format start end fps crop detail help-all",
         "appearance",
+        "port no-browser invert behind outline",
     ),
     "models": ("", "quiet verbose", "help-all"),
     "objects": (
@@ -78,6 +81,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "sequences quality flow max-step passes precision edges batch ahead max-pixels json quiet verbose",
         "crop detail help-all",
         "appearance",
+        "keep drop commercial",
     ),
     "prepare": ("layout stills split background unknown flow jobs", "steps max-pixels quiet verbose", "help-all"),
     "prune": ("model output tolerance batches part half", "quiet verbose", "overwrite help-all"),
@@ -87,6 +91,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "background fit premultiplied audio no-audio max-pixels json verbose",
         "format start end fps crop detail at overwrite help-all",
         "names commercial appearance",
+        "invert behind outline",
     ),
     "serve": (
         "host port data token-file name model size backend device key-interval views smoothing queue upload-mib "
