@@ -122,8 +122,11 @@ def test_every_download_opens_and_the_project_does_so_on_the_page(browser: Any, 
     with Server(tmp_path / "jobs", stand_ins.with_bystanders) as server:
         open_video(browser, server.address, video)
         until(browser, f"{KEPT} === 'true,false'")  # a bystander
+        button = browser.find_element("css selector", "#objects-found button")
+        browser.execute_script("window.thumbnail = arguments[0].firstChild", button)
         click_picture(browser, *BLUE)  # takes it in
-        browser.find_element("css selector", "#objects-found button").click()
+        until(browser, "!thumbnail.isConnected")
+        button.click()  # it has outlasted the new list, as it must under a finger
         until(browser, f"{KEPT} === 'false,true'")
         assert [correction["select"] for correction in read_job(browser)["corrections"]] == [True]
         formats = until(

@@ -6,12 +6,15 @@ export class ObjectList {
     Object.assign(this, { container, onPress, objects: [] });
   }
 
-  /** Show the objects that the server found in a video of so many frames. */
+  /** Show the objects that the server found in a video of so many frames. A button stays, with its focus and a begun press. */
   show(objects, frameCount) {
-    const focused = this.container.querySelector(":focus")?.dataset.id;
     this.objects = objects;
-    this.container.replaceChildren(...objects.map((object) => this.#createButton(object, frameCount)));
-    this.container.querySelector(`[data-id="${focused}"]`)?.focus();
+    for (const button of [...this.container.children]) if (!this.find(Number(button.dataset.id))) button.remove();
+    objects.forEach((object, place) => {
+      const button = this.container.querySelector(`[data-id="${object.number}"]`) ?? this.#createButton(object.number);
+      if (button !== this.container.children[place]) this.container.insertBefore(button, this.container.children[place] ?? null);
+      button.replaceChildren(...describe(object, frameCount));
+    });
   }
 
   find(id) {
@@ -37,18 +40,21 @@ export class ObjectList {
     for (const button of this.container.children) button.setAttribute("aria-pressed", !ids.includes(Number(button.dataset.id)));
   }
 
-  #createButton({ number: id, category: name, thumbnail, spans }, frameCount) {
+  #createButton(id) {
     const button = document.createElement("button");
     button.dataset.id = id;
-    const timeline = document.createElement("span"); // when the object is visible
-    for (const [first, last] of spans) {
-      const span = timeline.appendChild(document.createElement("i"));
-      span.style.left = `${(100 * first) / frameCount}%`;
-      span.style.width = `${(100 * (last + 1 - first)) / frameCount}%`;
-    }
-    const label = `${name ? name[0].toUpperCase() + name.slice(1) : "Object"} ${id}`;
-    button.append(Object.assign(new Image(), { src: thumbnail, alt: "" }), label, timeline);
     button.onclick = () => this.onPress(id);
     return button;
   }
+}
+
+function describe({ number: id, category: name, thumbnail, spans }, frameCount) {
+  const timeline = document.createElement("span"); // when the object is visible
+  for (const [first, last] of spans) {
+    const span = timeline.appendChild(document.createElement("i"));
+    span.style.left = `${(100 * first) / frameCount}%`;
+    span.style.width = `${(100 * (last + 1 - first)) / frameCount}%`;
+  }
+  const label = `${name ? name[0].toUpperCase() + name.slice(1) : "Object"} ${id}`;
+  return [Object.assign(new Image(), { src: thumbnail, alt: "" }), label, timeline];
 }
