@@ -12,8 +12,7 @@ from isomer.masks import Mask
 
 _SHORT_SIDE = 160  # of the flow, in pixels
 _GRID = 6  # pixels between the points from which the camera's motion is estimated
-_NOISE = 4  # a moving pixel deviates from the camera's motion by so many times the median of all pixels
-_FASTEST = 0.3  # and this fraction of the fastest pixels' deviation, because flow spills over outlines
+_FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
 _MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
@@ -31,5 +30,4 @@ def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
     speed = np.linalg.norm(target - expected, axis=2)
     aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
     speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
-    noise = np.median(np.linalg.norm(target - expected, axis=2))
-    return np.asarray(speed > max(_NOISE * noise, _FASTEST * np.percentile(speed, 99.5)), bool)
+    return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)

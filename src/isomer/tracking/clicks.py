@@ -25,10 +25,7 @@ from isomer.tracking.rules import RULES
 from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals, Whole, select_likely
 
-_MIN_CONTACT = 0.1  # fraction of a missing thing's outline, such as a tail's, that borders on the object it belongs to
-_REACH = 0.005  # distance within which a point to remove finds an object, as a fraction of the frame's longer side
-_TOUCH = 4  # distance in pixels within which two masks are attached
-_SMALL = 0.02  # fraction of the frame below which a thing is drawn again in a close-up
+_TOUCH = 4  # distance in pixels within which a point or a mask touches a mask
 
 
 class ClickReader:
@@ -107,7 +104,7 @@ class ClickReader:
             return []
         clicked, shown = draw_points(prompt.remove, self._shape), self.layers.mask
         close_up, add = self._look(prompt.position, clicked), self._recall(prompt.remove, is_shown=True)
-        region = touched_regions(shown, distance_to(clicked) <= _REACH * max(self._shape))
+        region = touched_regions(shown, distance_to(clicked) <= _TOUCH)
         proposals = Proposals(close_up, shown, prompt.remove, add)
         candidates = proposals.candidates + close_up.decode(add, prompt.remove, box_around(shown))
         candidates += close_up.decode(prompt.remove, add, box_around(region))
@@ -120,9 +117,9 @@ class ClickReader:
         return proposals.rank(Candidate(np.where(stays, -CERTAIN, c.logits), c.quality) for c in apart)
 
     def _sharpen(self, prompt: Prompt, thing: Candidate) -> Logits:
-        """Return the logits of a thing, from a close-up of its own if that shows it better."""
+        """Return the logits of a thing, from a close-up of its own if the first cuts it off."""
         close_up = self._look(prompt.position, draw_points(prompt.add or prompt.remove, self._shape))
-        if prompt.add and thing.mask.any() and (thing.mask.mean() < _SMALL or close_up.cuts_off(thing.mask)):
+        if prompt.add and close_up.cuts_off(thing.mask):
             return self._tracker.close_up(prompt.position, thing.mask).outline(np.clip(thing.logits, -4, 4))
         return thing.logits
 
@@ -172,7 +169,7 @@ class ClickReader:
     def _find_attached(self, mask: Mask) -> int:
         """Return the ID of the object that a mask is attached to; 0 if there is none."""
         object_id, own = self._find_most_frequent(distance_to(mask) <= _TOUCH)
-        return object_id if max(contact(mask, own), contact(own, mask)) > _MIN_CONTACT else 0
+        return object_id if max(contact(mask, own), contact(own, mask)) > RULES.min_share else 0
 
     def _find_most_frequent(self, area: Mask) -> tuple[int, Mask]:
         counts = np.bincount(self.layers.owners[self.layers.mask & area], minlength=2)
@@ -182,5 +179,5 @@ class ClickReader:
     def _find_clicked(self, point: Point) -> int:
         """Return the ID of the object at or near a point; 0 if there is none."""
         cell = cell_at(point, self._shape)
-        is_near = self.layers.mask.any() and distance_to(self.layers.mask)[cell] <= _REACH * max(self._shape)
+        is_near = self.layers.mask.any() and distance_to(self.layers.mask)[cell] <= _TOUCH
         return int(self.layers.owners[cell]) if is_near else 0

@@ -16,9 +16,7 @@ from isomer.tracking.geometry import subtract
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.rules import RULES
 
-_SUPPORT = np.float32(0.9)  # weight of the logits that the object had, beside those of the tracker
-_UNSURE = 0.02  # probability of the tracker above which they count
-_SCRAP = 0.05  # fraction of an object's area below which a region beside it is no object of its own
+_UNSURE = 0.02  # probability of the tracker above which the logits that the object had count too
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
 _CRACK = np.ones((5, 5), np.uint8)  # a narrower gap is a crack, as between two objects that a click has split
 
@@ -58,7 +56,7 @@ class Layers:
             own, owners = own & ~rest, np.where(rest, prompt.rest_id, owners).astype(np.uint8)
         # Where the tracker is unsure, the object stays as it was, unless the user has found too much in it.
         if prompt.effect in (Effect.EXTEND, Effect.TRIM) and (prompt.add or not prompt.remove):
-            supported = to_probability(to_logits(probability) + _SUPPORT * to_logits(self.probability))
+            supported = to_probability(to_logits(probability) + to_logits(self.probability))
             probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
         mask = probability >= self._results.threshold
         others = self.mask & ~own
@@ -146,4 +144,4 @@ def select_large(rest: Mask, whole: Mask, fraction: float) -> Mask:
 def _find_scraps(rest: Mask, mask: Mask) -> Mask:
     """Return the small regions of `rest` that border on a mask."""
     attached = touched_regions(rest, cv2.dilate(mask.view(np.uint8), _BORDER) > 0)
-    return attached & ~select_large(attached, mask, _SCRAP)
+    return attached & ~select_large(attached, mask, RULES.bystander)

@@ -22,9 +22,7 @@ from isomer.tracking.prompt import Box, Prompt
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
 _NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
-_LARGE_BOX = 0.35  # fraction of the frame from which on SAM 2 may take the background for the content of a box
-_SPINE = (0.3, 0.55, 0.8)  # points down the middle of such a box, which are on the face and the body of a portrait
-_SHARPNESS = np.float32(2)  # factor of the logits: refining edges by color would spoil more than it mends
+_SHARPNESS = np.float32(2)  # factor of the logits: soft outlines flicker more
 
 
 class Reference(NamedTuple):
@@ -79,10 +77,9 @@ class Tracker:
         close_up = self.close_up(prompt.position, inside)
         if prompt.box:
             candidates = close_up.decode(prompt.add, prompt.remove, prompt.box)
-            if not prompt.add and inside.mean() > _LARGE_BOX:
+            if not prompt.add:  # without a point, SAM 2 may take the background for the content of a box
                 x, y, width, height = prompt.box
-                spine = [(x + width / 2, y + depth * height) for depth in _SPINE]
-                candidates += close_up.decode(spine, prompt.remove, prompt.box)
+                candidates += close_up.decode([(x + width / 2, y + height / 2)], prompt.remove, prompt.box)
             best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
             return np.where(inside, best.logits, -CERTAIN)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
