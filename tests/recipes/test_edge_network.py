@@ -32,12 +32,13 @@ def test_alpha_beyond_a_pure_pixel_is_no_error():
     np.testing.assert_allclose(compute_errors(alpha, truth), [0, 0, 0, 0.5 + 0.25], atol=1e-5)
 
 
-def test_hair_adds_soft_pixels_around_an_object_and_leaves_it_opaque():
-    alpha = np.pad(np.ones((80, 80), np.float32), 56)
+def test_hair_adds_soft_pixels_around_an_object_and_may_have_gaps_near_its_outline():
+    alpha = np.pad(np.ones((120, 120), np.float32), 36)
     coats = [
         add_hair(np.random.default_rng(seed), np.full((192, 192, 3), 99, np.float32), alpha)[1] for seed in range(6)
     ]
-    assert all(coat[alpha > 0].min() > 0.999 and coat.max() < 1.001 for coat in coats)
+    assert all(coat[90:102, 90:102].min() > 0.999 and coat.max() < 1.001 for coat in coats)
+    assert {coat[alpha > 0].min() > 0.999 for coat in coats} == {True, False}
     assert np.median([np.count_nonzero((coat > 0.05) & (coat < 0.95)) for coat in coats]) > 300
 
 
@@ -51,4 +52,4 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
     first, second = (line.split() for line in capsys.readouterr().out.splitlines())
     assert (first[1], second[1]) == ("30/30", "60/60")
     assert float(second[-1]) < float(first[-1])
-    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 6)
+    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 7)

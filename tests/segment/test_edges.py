@@ -48,11 +48,12 @@ def test_a_shifted_outline_is_aligned_with_the_image(size: tuple[int, int], edge
 @EACH_KIND
 @pytest.mark.parametrize("kind", KINDS)
 def test_alpha_is_nearer_to_the_truth_than_the_map(kind: str, edges: str) -> None:
-    image, alpha, _ = draw_edge_scene(np.random.default_rng(4), kind, (427, 240)).expose(3)
-    before, after = (
-        np.abs(refine(image, coarsen(alpha), e).alpha_values() - 255 * alpha).sum() for e in ("map", edges)
-    )
-    assert after < 0.92 * before
+    errors = {"map": 0, edges: 0}
+    for seed in range(6):  # single scenes vary by a third
+        image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), kind, (427, 240)).expose(3)
+        for name in errors:
+            errors[name] += np.abs(refine(image, coarsen(alpha), name).alpha_values() - 255 * alpha).sum()
+    assert errors[edges] < 0.9 * errors["map"]
 
 
 @EACH_KIND
@@ -87,12 +88,24 @@ def test_a_steep_and_certain_map_is_aligned_too() -> None:
 
 def test_a_rope_that_the_map_has_too_wide_is_kept_and_drawn_thin() -> None:
     image, disc = draw_disc(200, 320)
-    rope = cv2.line(np.zeros_like(disc), (225, 90), (315, 20), 1, 1)
+    rope = np.zeros_like(disc)
+    for end in (20, 100, 180):
+        cv2.line(rope, (225, 90), (315, end), 1, 1)
     image[rope > 0] = 230
     values = np.maximum(coarsen(disc), probability_to_uint8(cv2.GaussianBlur(3 * rope, (0, 0), 1.2).clip(0, 1)))
     mask, beside = refine(image, values).mask()[:, 240:], (rope == 0)[:, 240:]
     assert mask[~beside].mean() > 0.9
     assert mask[beside].sum() < 0.5 * (values > 127)[:, 240:][beside].sum()
+
+
+def test_the_background_shows_through_the_gaps_of_hair() -> None:
+    image, disc = draw_disc(200, 320)
+    is_rim = cv2.distanceTransform((disc > 0).view(np.uint8), cv2.DIST_L2, 3) < 12
+    grain = cv2.GaussianBlur(np.random.default_rng(0).normal(size=disc.shape), (0, 0), 1.5)
+    truth = disc * np.where(is_rim, np.clip(0.7 + 5 * grain, 0, 1), 1)
+    image = np.rint(truth[..., None] * (30, 22, 20) + (1 - truth[..., None]) * (120, 170, 220)).astype(np.uint8)
+    alpha = refine(image, coarsen(disc)).alpha_values() / 255
+    assert np.abs(alpha - truth)[is_rim].sum() < 0.5 * np.abs(disc - truth).sum()
 
 
 def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:

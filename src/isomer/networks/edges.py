@@ -7,9 +7,6 @@ import numpy as np
 TILE = 64
 """Side of the network's tiles in pixels."""
 
-LUMA = (0.2126, 0.7152, 0.0722)
-"""Weights of red, green and blue in luma (BT.709)."""
-
 SLOPE_UNIT = 4.0
 """Change of alpha from black to white where the network's slope is 1."""
 

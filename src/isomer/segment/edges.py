@@ -25,8 +25,9 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
 from isomer.media.images.tiles import max_pool
+from isomer.media.images.yuv import LUMA
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
-from isomer.networks.edges import LUMA, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import NetworkFunction, load_network

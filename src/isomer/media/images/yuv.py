@@ -15,7 +15,10 @@ Planes = list[NDArray[np.uint8]]
 """Luma [H, W], blue and red chroma [H / 2, W / 2] and maybe alpha [H, W]; contiguous, and BT.709 with limited range
 unless a `Coding` comes with them."""
 
-_WEIGHTS = {1: (0.2126, 0.0722), 4: (0.3, 0.11), 5: (0.299, 0.114), 6: (0.299, 0.114), 7: (0.212, 0.087)}
+LUMA = (0.2126, 0.7152, 0.0722)
+"""Weights of red, green and blue in luma (BT.709)."""
+
+_WEIGHTS = {1: LUMA[::2], 4: (0.3, 0.11), 5: (0.299, 0.114), 6: (0.299, 0.114), 7: (0.212, 0.087)}
 _WEIGHTS[9] = 0.2627, 0.0593
 """Weights of red and blue in luma, by the number of the matrix in ITU-T H.273."""
 _GRAY_TO_LUMA = np.linspace(16, 235, 256).round().astype(np.uint8)

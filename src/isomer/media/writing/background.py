@@ -21,7 +21,7 @@ from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
-from isomer.media.images.yuv import Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
+from isomer.media.images.yuv import LUMA, Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.foreground import Layer
 from isomer.media.writing.layers import Cutout, fill
@@ -31,7 +31,6 @@ BUILT_IN_BACKGROUNDS = f"{'|'.join(_EFFECTS)}|(blur|pixelate):[0-9]{{1,4}}|{COLO
 """Regular expression of the backgrounds that need no file."""
 _MAX_LENGTH = 1000  # largest radius of a blur and side of a block, in pixels
 _BLOCK_FRACTION = 16  # the default side of a block is the frame's shorter side divided by this
-_LUMA = np.tile([0.2126, 0.7152, 0.0722], (3, 1))  # BT.709
 _BLUR_FRACTION = 25  # the default radius is the frame's shorter side divided by this
 _MIN_BLUR = 4  # radius in pixels that is enough to hide that the blur was computed on a smaller image
 _TOLERANCE = 1e-6  # seconds
@@ -102,7 +101,7 @@ class GrayscaleBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
-        return np.asarray(cv2.transform(image, _LUMA), image.dtype)
+        return np.asarray(cv2.transform(image, np.tile(LUMA, (3, 1))), image.dtype)
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
         """See `Background.render_planes`."""

@@ -11,13 +11,13 @@ from numpy.typing import NDArray
 
 from isomer.masks import Window
 from isomer.media.images.files import DAVIS_PALETTE
-from isomer.media.images.yuv import Planes, color_to_yuv
+from isomer.media.images.yuv import LUMA, Planes, color_to_yuv
 from isomer.media.labels import LabelMap, object_ids
 
 _TINT = (0, 150, 255)  # RGB, a blue that few natural objects have
 _TINT_WEIGHT, _OUTLINE_WEIGHT = 0.42, 0.3  # weight of the object's color in its area, and in its outline beside white
 _BRIGHTNESS, _SATURATION = 0.75, 0.45  # factors of the background's luma and chroma
-_DIM = _SATURATION * np.eye(3) + (_BRIGHTNESS - _SATURATION) * np.array([0.2126, 0.7152, 0.0722])
+_DIM = _SATURATION * np.eye(3) + (_BRIGHTNESS - _SATURATION) * np.array(LUMA)
 _OUTLINE_REACH = 1 / 480  # of the outline to each side of the edge, as a fraction of the frame's shorter side
 
 

@@ -14,6 +14,7 @@ Values = NDArray[np.float32]
 
 _OVERSAMPLING = 2  # strands are drawn this many times larger, against aliasing
 _SEGMENTS = 14  # straight pieces of a strand
+_POROUS = 0.2  # fraction of the straight coats that have gaps inside their outline; the curlier, the more
 _COLORS = ((18, 15, 14), (45, 32, 26), (85, 58, 40), (150, 110, 70), (200, 170, 120), (150, 75, 35), (185, 180, 175))
 
 
@@ -60,6 +61,8 @@ def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[V
     rim, inner = np.argwhere(is_root & (depth < 0.9)), np.argwhere(is_root)
     if not len(rim):
         return colors, alpha
+    if rng.random() < _POROUS + curl:
+        alpha = alpha * (1 - cover * _draw_gaps(rng, alpha))
     contrast, density = rng.uniform(0.15, 0.7), np.exp(rng.uniform(-1.2, 1.2))
     fineness = rng.uniform(0.15, 0.5)  # a hair is thinner than a pixel, so most outer hair is a haze
     # From the dense coat to single hairs that stand out: roots, amount, length, strands per clump, opacity.
@@ -79,6 +82,14 @@ def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[V
         gain = np.exp(contrast * (shade + rng.uniform(-0.2, 0.5) * (1 - depth))) - 1  # light catches the outer hair
         colors = colors + (opacity / (alpha + 1e-4) * gain)[..., None] * (colors + 20)
     return np.asarray(colors.clip(0, 255), np.float32), alpha
+
+
+def _draw_gaps(rng: np.random.Generator, alpha: Values) -> Values:
+    """Return where the background shows through a coat, in [0, 1]: less and less from its outline inward."""
+    side, cells = len(alpha), int(len(alpha) / rng.uniform(2, 8))
+    depth = cv2.distanceTransform((alpha > 0.5).view(np.uint8), cv2.DIST_L2, 3) / rng.uniform(6, 30)
+    grain = rng.uniform(0.2, 0.6) * smooth_noise(rng, side, cells, cells + 1) + 0.3 * smooth_noise(rng, side, 8, 24)
+    return np.asarray(np.clip(rng.uniform(1, 4) * (0.8 - depth + grain), 0, 1), np.float32)
 
 
 def _grow(

@@ -6,7 +6,8 @@ import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
-from isomer.networks.edges import LUMA, TILE
+from isomer.media.images.yuv import LUMA
+from isomer.networks.edges import TILE
 
 _WIDTHS = (16, 24, 32, 48)  # channels at strides 2, 4, 8 and 16
 _EMBEDDING = 8  # channels by which places are compared, and those that they take from similar ones

@@ -12,7 +12,8 @@ from isomer.synthetic.scene import Image
 from isomer.training.simulated_motion import smooth_noise
 
 _REAL = 0.5  # fraction of the samples with the stream's map; the others have their true mask with simulated errors
-_ROPE_SEEN = 0.75  # fraction of the samples with ropes whose map shows these
+_DOUBTED = 0.2  # fraction of the samples whose map is unsure of a large region, on either side of the outline
+_PRINTED = 0.3  # fraction with spots on the object, so that another color alone is no evidence of a hole
 _OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
 
 
@@ -31,17 +32,32 @@ def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple
     top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
     crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], int(rng.integers(4)))[:: rng.choice((-1, 1))]
     large, streamed = np.ascontiguousarray(crop[..., :4]), np.ascontiguousarray(crop[..., 4])
+    if rng.random() < _PRINTED:
+        large[..., :3] = _add_print(rng, large, scene[tuple(rng.integers(len(scene), size=2))][:3])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
-    ropes = cv2.resize(np.ascontiguousarray(crop[..., 5]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
+    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
     if rng.random() < _REAL and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
         rough = _simulate_map(rng, tile[..., 3] / np.float32(255))
-    if ropes.any() and rng.random() < _ROPE_SEEN:
-        rough = np.maximum(rough, _simulate_ropes(rng, ropes))
+    if rng.random() < _DOUBTED:
+        region = np.clip(rng.uniform(1, 4) * (smooth_noise(rng, TILE, 2, 5) - 0.4), 0, 1)
+        rough = rough + region * (rng.uniform(0.2, 0.85) + 0.1 * smooth_noise(rng, TILE, 4, 12) - rough)
+    # A tile cannot tell a leash from a joint of the floor; the stream can, and is less sure of the joint.
+    for lines, strength in (thin[..., 0], rng.uniform(0.7, 1.6)), (thin[..., 1], rng.uniform(0, 0.6)):
+        if lines.any():
+            rough = np.maximum(rough, _simulate_lines(rng, lines, strength))
     tile[..., 3] = np.clip(255 * rough + 0.5, 0, 255)
     return tile, np.dstack([large, crop[..., 5]])
+
+
+def _add_print(rng: np.random.Generator, layer: Image, color: Image) -> Image:
+    """Return the RGB of an RGBA image with spots of about that color where it is opaque."""
+    spots = np.clip(rng.uniform(2, 10) * (smooth_noise(rng, len(layer), 4, 20) - rng.uniform(0.3, 1.2)), 0, 1)
+    spots = spots * cv2.blur(cv2.erode((layer[..., 3] > 250).astype(np.float32), np.ones((7, 7))), (5, 5))
+    change = color * np.exp(rng.normal(0, 0.3, 3)) - cv2.blur(layer[..., :3], (9, 9))
+    return np.asarray((layer[..., :3] + spots[..., None] * change).clip(0, 255), np.uint8)
 
 
 def _draw_recoloring(rng: np.random.Generator) -> Values:
@@ -71,11 +87,11 @@ def _simulate_map(rng: np.random.Generator, alpha: Values) -> Values:
     return _displace(rng, np.asarray(rough, np.float32), error / 2)
 
 
-def _simulate_ropes(rng: np.random.Generator, ropes: Values) -> Values:
-    """Return a map that has ropes too wide, and faint in places."""
-    wide = cv2.GaussianBlur(ropes, (0, 0), rng.uniform(0.6, 1.6))
-    strength = rng.uniform(0.7, 1.6) + 0.25 * smooth_noise(rng, TILE, 2, 8)
-    return _displace(rng, np.asarray((strength * wide / (wide.max() + 0.02)).clip(0, 1), np.float32), rng.random())
+def _simulate_lines(rng: np.random.Generator, lines: Values, strength: float) -> Values:
+    """Return a map that has lines too wide, and faint in places."""
+    wide = cv2.GaussianBlur(lines, (0, 0), rng.uniform(0.6, 1.6))
+    peak = strength * (1 + 0.25 * smooth_noise(rng, TILE, 2, 8))
+    return _displace(rng, np.asarray((peak * wide / (wide.max() + 0.02)).clip(0, 1), np.float32), rng.random())
 
 
 def _displace(rng: np.random.Generator, rough: Values, reach: float) -> Values:

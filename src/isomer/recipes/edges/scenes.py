@@ -25,8 +25,11 @@ SIDE = 384
 
 _PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, with their light and shadows
 _CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
-_HAIRY = 0.6  # fraction with hair
-_ROPED = 0.2  # fraction with ropes on the object, and with wires behind it
+_LEAFY = 0.17  # fraction with sharp gaps between opaque parts, so that not all that is busy counts as hair
+_HAIRY = 0.65  # fraction of the others with hair
+_ROPED = 0.2  # fraction with ropes on the object; as many have lines behind it, such as the joints of a floor
+_SHADED = 0.3  # fraction in which the object casts a shadow
+_CAMOUFLAGED = 0.15  # fraction in which a part of the object has the background's color, as a wheel on asphalt
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
 _MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
@@ -46,20 +49,33 @@ class SceneMaker:
         self._streams = [Segmenter(size=size, detail=size, appearance=0, edges="map", ahead=0) for size in (128, 192)]
 
     def __call__(self, rng: np.random.Generator) -> Image:
-        """Return a scene, uint8 [SIDE, SIDE, 6]: RGB, alpha, the stream's map or else 0, and the alpha of ropes."""
+        """Return a scene, uint8 [SIDE, SIDE, 7]: RGB, alpha, the stream's map or 0, ropes, and the lines behind."""
         if rng.random() < _PHOTOGRAPHED:
             colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
             front, background = colors * alpha[..., None], colors
         else:
             front, alpha = self._draw_object(rng)
             background = self._draw_background(rng, front.sum((0, 1)) / (alpha.sum() + 1))
+            if rng.random() < _SHADED:
+                shadow = _blur(np.roll(alpha, rng.integers(-40, 41, 2).tolist(), (0, 1)), rng.uniform(2, 16))
+                background = background * (1 - rng.uniform(0.2, 0.8) * shadow[..., None])
+            if rng.random() < _CAMOUFLAGED:
+                part = np.clip(20 * (smooth_noise(rng, SIDE, 3, 8) - 0.5), 0, 1)[..., None]
+                like = (
+                    _blur(background, 20)
+                    * np.exp(rng.normal(-0.1, 0.3) + 0.1 * smooth_noise(rng, SIDE, 6, 60))[..., None]
+                )
+                front = np.asarray(front + part * (like * alpha[..., None] - front), np.float32)
+        color, lines = draw_ropes(rng, (alpha if rng.random() < 0.6 else 1 - alpha) * (rng.random() < _ROPED))
+        lines = _blur(lines, rng.uniform(0.3, 1)) * (1 - alpha)
+        background = background + rng.uniform(0.3, 1) * lines[..., None] * (color - background)
         color, ropes = draw_ropes(rng, alpha * (rng.random() < _ROPED))
         ropes = _blur(ropes, rng.uniform(0.3, 1)) * (1 - alpha)
         front, alpha = front + ropes[..., None] * color, alpha + ropes
         image = _record(rng, front + (1 - alpha[..., None]) * background)
         rough = self._segment(rng, image, alpha, background.clip(0, 255).astype(np.uint8))
         is_found = iou(rough >= 0.5, alpha >= 0.5) >= _MIN_IOU
-        return np.dstack([image, *map(probability_to_uint8, (alpha, rough * is_found, ropes))])
+        return np.dstack([image, *map(probability_to_uint8, (alpha, rough * is_found, ropes, lines))])
 
     def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values]:
         """Return the colors of an object times its alpha, and the alpha."""
@@ -75,7 +91,9 @@ class SceneMaker:
                 colors = colors + part * (self._draw_surface(rng) - colors)
             light = 2 * (1 - _blur(alpha, rng.uniform(1, 6))).clip(0, 0.5) * smooth_noise(rng, SIDE, 2, 6)
             colors = colors * np.exp(rng.uniform(0, 0.5) * light)[..., None]  # round things, and light on their rim
-        if rng.random() < _HAIRY:
+        if rng.random() < _LEAFY:
+            colors, alpha = _draw_leaves(rng, colors) if rng.random() < 0.6 else colors, _cut_gaps(rng, alpha)
+        elif rng.random() < _HAIRY:
             colors, alpha = add_hair(rng, colors, alpha)
         layer = np.dstack([colors.clip(0, 255) * alpha[..., None], alpha]).astype(np.float32)
         if rng.random() < 0.3:
@@ -92,9 +110,6 @@ class SceneMaker:
         if rng.random() < _CLUTTERED:
             clutter = np.roll(_draw_shape(rng), rng.integers(SIDE, size=2).tolist(), (0, 1))[..., None]
             background = background + clutter * (self._draw_surface(rng) - background)
-        if rng.random() < _ROPED:
-            color, wires = draw_ropes(rng, np.ones((SIDE, SIDE), np.float32))
-            background = background + wires[..., None] * (color - background)
         if rng.random() < _PLAIN:
             background = background + rng.uniform(0.7, 1) * (_blur(background, 25) - background)
         if rng.random() < 0.25:  # dark hair before dark trees
@@ -176,6 +191,13 @@ def _draw_shape(rng: np.random.Generator) -> Values:
     )
     bent = cv2.remap(smooth, x.astype(np.float32), y.astype(np.float32), cv2.INTER_LINEAR)
     return np.asarray(np.clip(2 * bent - 0.5, 0, 1), np.float32)
+
+
+def _cut_gaps(rng: np.random.Generator, alpha: Values) -> Values:
+    """Return alpha with gaps as in a plant or a fringe: many near its outline, few inside."""
+    grain = smooth_noise(rng, SIDE, 12, 40) + 0.4 * smooth_noise(rng, SIDE, 40, 100)
+    depth = _blur(alpha, rng.uniform(6, 20)) - 0.5
+    return np.asarray(alpha * np.clip(0.5 + 5 * (grain + rng.uniform(2, 4) * depth), 0, 1), np.float32)
 
 
 def _draw_leaves(rng: np.random.Generator, texture: Values) -> Values:

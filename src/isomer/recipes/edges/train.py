@@ -23,7 +23,8 @@ from isomer.datasets.masks import read_image_mask
 from isomer.files import atomic_path
 from isomer.media import open_frames
 from isomer.media.images.files import is_still_image, read_image
-from isomer.networks.edges import LUMA, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.media.images.yuv import LUMA
+from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
@@ -38,6 +39,7 @@ _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second 
 _RATE = 4e-3
 _TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
 _ROPE_WEIGHT = 8  # of a rope's pixels, beside that of all: they are so few that erasing them would cost nothing
+_HOLE_WEIGHT = 3  # of alpha that is missing well inside an object, where people see it at once
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
 _FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.9 MB
 _POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
@@ -86,7 +88,8 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         outputs = network(torch.cat([tiles, fine]))
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
         errors = compute_errors(alpha, truth)
-        errors = errors + _ROPE_WEIGHT * ((truth - alpha).relu() * (targets[:, None, ..., 4] / 255)).mean((1, 2, 3))
+        weights = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
+        errors = errors + ((truth - alpha).relu() * weights).mean((1, 2, 3))
         errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_truth)])
         loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
@@ -102,6 +105,12 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
             progress.save(step)
     return average.model
+
+
+def _find_inside(targets: Tensor) -> Tensor:
+    """Return 1 where all pixels within about two cells are opaque, [B, 1, 2 TILE, 2 TILE]."""
+    is_clear = F.max_pool2d((targets[:, None, ..., 3] < 250).float(), 4)
+    return F.interpolate(1 - F.max_pool2d(is_clear, 3, 1, 1), scale_factor=4)
 
 
 def enlarge(outputs: Tensor, targets: Tensor) -> Tensor:
