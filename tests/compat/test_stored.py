@@ -82,14 +82,15 @@ def test_jobs_keep_their_keys_and_give_all_results(tmp_path: Path) -> None:
     assert old_files == {path: path.read_bytes() for path in old_files}
 
 
-def test_job_of_format_2_keeps_its_masks_and_its_correction(tmp_path: Path) -> None:
-    (folder,) = Path(shutil.copytree(STORED / "r4/jobs", tmp_path / "jobs")).iterdir()
+@pytest.mark.parametrize("release", ["r4", "r5"])
+def test_job_of_format_2_keeps_its_masks_and_its_correction(release: str, tmp_path: Path) -> None:
+    (folder,) = Path(shutil.copytree(STORED / release / "jobs", tmp_path / "jobs")).iterdir()
     stored = json.loads((folder / "job.json").read_text())
     assert {"format": 2, **read_job(folder / "job.json").to_dict()}.items() >= stored.items()
     results = Results.open(job_results(folder))
     for name, step in (("corrected", results), ("undone", results.at_step(0))):
         masks = np.vstack([cv2.resize(values, (320, 180)) for values in step.main_maps]) >= 128
-        assert iou(masks, read_gray(STORED / f"r4/masks/job_{name}.png") > 0) > 0.98, name
+        assert iou(masks, read_gray(STORED / release / f"masks/job_{name}.png") > 0) > 0.98, name
 
 
 def in_json(name: str, change: Change) -> Callable[[Path], Path]:
