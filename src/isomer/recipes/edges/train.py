@@ -88,8 +88,8 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
         outputs = network(torch.cat([tiles, fine]))
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
         errors = compute_errors(alpha, truth)
-        weights = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
-        errors = errors + ((truth - alpha).relu() * weights).mean((1, 2, 3))
+        emphasis = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
+        errors = errors + ((truth - alpha).relu() * emphasis).mean((1, 2, 3))
         errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_truth)])
         loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
