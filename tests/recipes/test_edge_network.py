@@ -1,5 +1,7 @@
 """The recipe of the edge network."""
 
+from copy import deepcopy
+
 import numpy as np
 import pytest
 import torch
@@ -9,7 +11,7 @@ from isomer.networks.edges import TILE
 from isomer.recipes.edges.hair import add_hair
 from isomer.recipes.edges.network import EdgeNetwork
 from isomer.recipes.edges.scenes import SIDE, SceneMaker
-from isomer.recipes.edges.train import ScenePool, compute_errors, train
+from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
 from isomer.weights import BUNDLED_WEIGHTS
@@ -47,9 +49,17 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
     monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
     monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
     pool = ScenePool(SceneMaker([scene.render(0)], []), tmp_path / "scenes")
+    torch.manual_seed(0)
+    untrained = EdgeNetwork().eval()
     for steps in (30, 60):
-        train(EdgeNetwork(), pool, steps, tmp_path / "edges.safetensors")
-    first, second = (line.split() for line in capsys.readouterr().out.splitlines())
-    assert (first[1], second[1]) == ("30/30", "60/60")
-    assert float(second[-1]) < float(first[-1])
+        trained = train(deepcopy(untrained), pool, steps, tmp_path / "edges.safetensors")
+    assert [line.split()[1] for line in capsys.readouterr().out.splitlines()] == ["30/30", "60/60"]
+    # On the same samples: the losses that it prints differ more by their samples than by so few steps.
+    tiles, targets = map(torch.cat, zip(*map(pool.draw_batch, range(61, 71)), strict=True))
+    with torch.no_grad():
+        before, after = (
+            compute_errors(enlarge(network(tiles), targets), targets[:, None, ..., 3] / 255).mean()
+            for network in (untrained, trained)
+        )
+    assert after < 0.97 * before
     assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 7)
