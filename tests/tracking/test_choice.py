@@ -40,7 +40,6 @@ def streamed(object_id, box):
         ([("cat", CENTER, 0), ("person", (0, 0.4, 0.4, 0.6), 0)], ["cat"]),
         ([("person", box, 0) for box in (LEFT, CENTER, RIGHT)], ["person"] * 3),
         ([("person", CENTER, 0.6), ("person", LEFT, 0), ("person", RIGHT, 0)], ["person"] * 3),
-        ([("person", CENTER, 1), *(("person", (x, 0.1, 0.2, 0.8), 0) for x in (0.1, 0.25, 0.55, 0.7))], ["person"]),
         ([("person", (x, 0.1, 0.2, 0.8), 1) for x in (0.1, 0.25, 0.4, 0.55, 0.7)], ["person"] * 5),
         ([("person", CENTER, 0), ("person", (0.9, 0.1, 0.04, 0.1), 1)], ["person"]),
         ([("person", CENTER, 1), ("bicycle", (0.3, 0.5, 0.4, 0.4), 1)], ["bicycle", "person"]),

@@ -105,9 +105,7 @@ def select_main(things: Sequence[Thing]) -> list[Thing]:
 
 
 def _add_companions(first: Thing, others: Sequence[Thing]) -> list[Thing]:
-    resting = [t for t in others if kind_of(t.name) == kind_of(first.name) and t.motion < first.motion / 2]
-    audience = resting if first.motion > 0.5 and len(resting) >= RULES.crowd else []
-    others = [thing for thing in others if thing not in audience and not _is_picture(thing, first)]
+    others = [thing for thing in others if not _is_picture(thing, first)]
     main = [first, *(thing for thing in others if thing.name and _is_peer(thing, first))]
     return main + [thing for thing in others if thing not in main and any(_belong_together(thing, to) for to in main)]
 

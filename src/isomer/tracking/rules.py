@@ -35,8 +35,6 @@ class ChoiceRules:
     # weight of a main thing, and weight or area of one that gets an ID or is redrawn, as parts of the largest
     peer: float = 0.25
     bystander: float = 0.1
-    # things of its kind at rest from which on they are the audience of one that moves, not partners who pause
-    crowd: int = 4
     # change in gray levels below which a person or an animal is a picture
     still: float = 1.0
 
