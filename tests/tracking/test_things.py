@@ -41,14 +41,6 @@ def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
     assert tracks == [right, left]
 
 
-def test_who_runs_past_a_spectator_does_not_become_the_spectator():
-    def sight(position, x, motion):
-        return Sighting(position, Detection((x, 0.3, 0.1, 0.5), {"person": 1}), motion)
-
-    frames = [[sight(0, 0.3, 1)], [sight(1, 0.32, 0), sight(1, 0.5, 1)]]
-    assert [sighting.motion for sighting in link_sightings(frames)[0].sightings] == [1, 1]
-
-
 def test_an_animal_at_rest_comes_before_an_unknown_thing_beside_it():
     frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (110, 60))], 2), strict=True)
     things = find_things([frame.image for frame in frames], lambda _: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])

@@ -195,5 +195,4 @@ def _compare(sighting: Sighting, other: Sighting) -> float:
     # Limbs change the width of a box more than its height.
     width, height = (np.minimum(one[2:], two[2:]) + 1e-6) / (np.maximum(one[2:], two[2:]) + 1e-6)
     kind = 1 if kind_of(first.name) == kind_of(second.name) else 0.3
-    motion = 1 - abs(sighting.motion - other.motion) / 2  # who moves in a crowd passes the boxes of those who stand
-    return float(kind * motion * width**0.25 * height**0.75 / (1 + distance))
+    return float(kind * width**0.25 * height**0.75 / (1 + distance))
