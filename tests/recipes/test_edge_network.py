@@ -23,9 +23,10 @@ def test_the_file_in_the_package_is_the_checkpoint(backend, images):
     network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / "edges.safetensors"))
     ramp = np.tile(np.linspace(0, 255, TILE).astype(np.uint8), (TILE, 1))
     tiles = np.stack([np.dstack([image[40 : 40 + TILE, 60 : 60 + TILE], ramp]) for image in images[:2]])
+    inputs = {"tiles": tiles, "last": np.stack([np.dstack([ramp[:, ::-1], ramp.T])] * 2)}
     with torch.no_grad():
-        expected = network(torch.from_numpy(tiles))
-    np.testing.assert_allclose(load_network("edges", Runtime(backend))({"tiles": tiles})[0], expected, atol=0.05)
+        expected = network(*map(torch.from_numpy, inputs.values()))
+    np.testing.assert_allclose(load_network("edges", Runtime(backend))(inputs)[0], expected, atol=0.05)
 
 
 def test_alpha_beyond_a_pure_pixel_is_no_error():
@@ -55,11 +56,11 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
         trained = train(deepcopy(untrained), pool, steps, tmp_path / "edges.safetensors")
     assert [line.split()[1] for line in capsys.readouterr().out.splitlines()] == ["30/30", "60/60"]
     # On the same samples: the losses that it prints differ more by their samples than by so few steps.
-    tiles, targets = map(torch.cat, zip(*map(pool.draw_batch, range(61, 71)), strict=True))
+    tiles, targets, _, _ = map(torch.cat, zip(*map(pool.draw_batch, range(61, 71)), strict=True))
     with torch.no_grad():
         before, after = (
-            compute_errors(enlarge(network(tiles), targets), targets[:, None, ..., 3] / 255).mean()
+            compute_errors(enlarge(network(tiles, 0 * tiles[..., :2]), targets), targets[:, None, ..., 3] / 255).mean()
             for network in (untrained, trained)
         )
     assert after < 0.97 * before
-    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 7)
+    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 14)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 TILE = 64
 """Side of the network's tiles in pixels."""
@@ -13,3 +15,10 @@ SLOPE_UNIT = 4.0
 _RAMP = np.minimum((np.minimum(np.arange(TILE), np.arange(TILE)[::-1]) + 0.5) / 16, 1) ** 2
 TILE_WEIGHTS = np.outer(_RAMP, _RAMP).astype(np.float32)
 """Weight of each pixel of a tile: it fades toward the border, where the network lacks context."""
+
+_TRUST = (255 * np.exp(-np.square(np.arange(256) / 16))).astype(np.uint8)  # by the difference in gray levels
+
+
+def compute_trust(gray: NDArray[np.uint8], carried: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """Return how far the last alpha holds, 0 to 255, given the frame in gray and the one before along the flow."""
+    return np.asarray(cv2.LUT(cv2.blur(cv2.absdiff(gray, carried), (3, 3)), _TRUST), np.uint8)

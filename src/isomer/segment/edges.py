@@ -1,8 +1,8 @@
 """Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
 
 It runs on a grid of a few pixels per cell, and returns alpha with its slope by luma. Only the soft pixels are computed
-from these, so the time grows with the length of the outline, and hardly with the size of the frame. A tile's result is
-remembered while its part of the picture is at rest: the slope follows small motion, and the outline stays calm.
+from these, so the time grows with the length of the outline, and hardly with the size of the frame. What it keeps from
+frame to frame is in `edge_memory`.
 """
 
 from __future__ import annotations
@@ -25,13 +25,12 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
 from isomer.media.images.tiles import max_pool
-from isomer.media.images.yuv import LUMA
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
 from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
-from isomer.runtime.network import NetworkFunction, load_network
-from isomer.segment import memory
+from isomer.runtime.network import Inputs, NetworkFunction, load_network
+from isomer.segment.edge_memory import EdgeMemory, Tile
 from isomer.spool import probability_from_uint8
 from isomer.timing import timed
 
@@ -43,32 +42,6 @@ _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from 
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
-_CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
-_RGB_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
-
-
-class _Tile(NamedTuple):
-    """A part of a grid with the network's result for it."""
-
-    window: Window
-    inputs: Image  # RGB and the map, [TILE, TILE, 4]
-    outputs: NDArray[np.float32]  # alpha and its slope, times `TILE_WEIGHTS`, [2, TILE, TILE]
-
-    def is_at_rest(self, inputs: Image) -> bool:
-        """Return whether the result holds for the inputs of another frame's grid."""
-        change = cv2.resize(cv2.absdiff(inputs[self.window], self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
-        return bool((change * _CHANGE_WEIGHTS).max() <= memory.RULES.max_tile_change)
-
-    def follow(self, inputs: Image) -> NDArray[np.float32]:
-        """Return the outputs for these inputs: alpha changes with luma."""
-        outputs = np.array(self.outputs, np.float32)
-        change = cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F)
-        outputs[0] += outputs[1] * cv2.transform(change, _RGB_TO_ALPHA)
-        return outputs
-
-
-_Tiles = dict[int, list[_Tile]]
-"""The tiles of the frame before, by the side of their grid's cells."""
 
 
 class _Grid(NamedTuple):
@@ -94,31 +67,31 @@ class EdgeRefiner:
 
     def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size."""
-        return self._refine(frame, values, {})
+        return self._refine(frame, values, EdgeMemory())
 
     def start_video(self) -> Callable[[Frame, Image], SegmentedFrame]:
-        """Return a refiner for the frames of one video, in order; it reuses the tiles that are at rest."""
-        positions, tiles = count(), _Tiles()
+        """Return a refiner for the frames of one video, in order; each knows the one before."""
+        positions, memory = count(), EdgeMemory()
 
         def refine(frame: Frame, values: Image) -> SegmentedFrame:
             if next(positions) % MAX_KEY_DISTANCE == 0:  # anchors are among these, so shards give the same bytes
-                tiles.clear()
-            return self._refine(frame, values, tiles)
+                memory.clear()
+            return self._refine(frame, values, memory)
 
         return refine
 
     @timed("edges")
-    def _refine(self, frame: Frame, values: Image, tiles: _Tiles) -> SegmentedFrame:
+    def _refine(self, frame: Frame, values: Image, memory: EdgeMemory) -> SegmentedFrame:
         width, height = frame.size
         if self._edges == "map":
             with timed("upsample"):
                 return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
         if self._window is None:
-            alpha, is_far = self._estimate(frame.decoded, values, tiles)
+            alpha, is_far = self._estimate(frame.decoded, values, memory)
         else:
             part = np.asarray(cv2.resize(values, frame.size), np.uint8)[self._window]
             alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
-            alpha[self._window], is_far_in_part = self._estimate(frame.decoded.crop(self._window), part, tiles)
+            alpha[self._window], is_far_in_part = self._estimate(frame.decoded.crop(self._window), part, memory)
             is_far[self._window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
         soft = SoftAlpha(alpha) if self._edges == "matte" else None
         return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
@@ -126,23 +99,26 @@ class EdgeRefiner:
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
         if self._edges != "map":
-            self._network({"tiles": np.zeros((_BATCH, TILE, TILE, 4), np.uint8)})
+            self._network(_create_batch())
 
     @cached_property
     def _network(self) -> NetworkFunction:
         return load_network("edges", self._runtime, threads=max(usable_cores() // 4, 1))
 
-    def _estimate(self, image: DecodedImage, values: Image, tiles: _Tiles) -> tuple[Image, Image]:
+    def _estimate(self, image: DecodedImage, values: Image, memory: EdgeMemory) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
         cell = min(max(int(math.sqrt(math.prod(image.size)) / _GRID + 0.5), 1), *image.size)
-        grid = first = self._run(image, values, cell, tiles)
+        grid = first = self._run(image, values, cell, memory, is_first=True)
         if self._edges == "matte" and cell > 1:
-            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2, tiles)
+            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2, memory, is_first=False)
         alpha = _enlarge(grid, image)
         return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
 
-    def _run(self, image: DecodedImage, values: Image, cell: int, tiles: _Tiles) -> _Grid:
-        """Run the network on a grid; the outline of the map is where it passes 127.5."""
+    def _run(self, image: DecodedImage, values: Image, cell: int, memory: EdgeMemory, is_first: bool) -> _Grid:
+        """Run the network on a grid; the outline of the map is where it passes 127.5.
+
+        Only the first grid of a frame reads its last alpha: on both, mistakes last too long.
+        """
         width, height = image.size
         columns, rows = width // cell, height // cell
         covered = values[: round(len(values) * rows * cell / height), : round(values.shape[1] * columns * cell / width)]
@@ -157,12 +133,13 @@ class EdgeRefiner:
         inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
         outline = np.zeros_like(padded)
         outline[inner] = _find_outline(rough > 127)
-        at_rest = [tile for tile in tiles.get(cell, ()) if tile.is_at_rest(inputs)]
+        at_rest = [tile for tile in memory.tiles.get(cell, ()) if tile.is_at_rest(inputs)]
         for tile in at_rest:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
-        computed = list(self._compute_tiles(inputs, list(_place_tiles(outline))))
-        tiles[cell] = at_rest + computed
-        windows = [tile.window for tile in tiles[cell]]
+        stale = list(_place_tiles(outline))
+        computed = list(self._compute_tiles(inputs, memory.carry(inputs) if stale and is_first else None, stale))
+        memory.tiles[cell] = at_rest + computed
+        windows = [tile.window for tile in memory.tiles[cell]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
         sums, weights = np.zeros((2, *padded.shape), np.float32), np.zeros(padded.shape, np.float32)
         for window, output in zip(windows, outputs, strict=True):
@@ -173,13 +150,21 @@ class EdgeRefiner:
             total = np.maximum(weights[window], np.float32(_MIN_WEIGHT))
             alpha[window] = (sums[0][window] + (total - weights[window]) * (padded[window] > 127)) / total
             slope[window] = sums[1][window] / total
+        if is_first:
+            memory.keep(inputs, alpha)
         return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
 
-    def _compute_tiles(self, inputs: Image, windows: list[Window]) -> Iterator[_Tile]:
+    def _compute_tiles(self, inputs: Image, last: Image | None, windows: list[Window]) -> Iterator[Tile]:
         for start in range(0, len(windows), _BATCH):
-            batch, parts = windows[start : start + _BATCH], np.zeros((_BATCH, TILE, TILE, 4), np.uint8)
-            parts[: len(batch)] = [inputs[window] for window in batch]
-            yield from map(_Tile, batch, parts, self._network({"tiles": parts})[0] * TILE_WEIGHTS)
+            some, batch = windows[start : start + _BATCH], _create_batch()
+            batch["tiles"][: len(some)] = [inputs[window] for window in some]
+            if last is not None:
+                batch["last"][: len(some)] = [last[window] for window in some]
+            yield from map(Tile, some, batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
+
+
+def _create_batch() -> Inputs:
+    return {name: np.zeros((_BATCH, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
 
 
 def _find_outline(mask: NDArray[np.bool_]) -> Image:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import warnings
+from collections import deque
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.media import OUTPUT_FORMATS, RenderOptions
 from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
@@ -43,10 +45,12 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
     with shorten_paths(folder), Results() as excerpt, warnings.catch_warnings():
         warnings.simplefilter("ignore")  # that this frame is empty
         source, maps = open_upload(folder, limits), select_maps(results, options)
-        excerpt.append(results.frame_times[position], maps[position])
+        start = position - position % MAX_KEY_DISTANCE  # the edges remember the frames from there on
+        for index in range(start, position + 1):
+            excerpt.append(results.frame_times[index], maps[index])
         excerpt.has_old_edges = results.has_old_edges
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
-        [frame] = read_results(read_frames(source, position, position + 1), excerpt, edges)
+        [frame] = deque(read_results(read_frames(source, start, position + 1), excerpt, edges), maxlen=1)
         return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))
 
 

@@ -28,6 +28,7 @@ class EdgeNetwork(nn.Module):
         super().__init__()
         half, quarter, eighth, sixteenth = _WIDTHS
         self.stem = _convolution(4, half, 4, 2)
+        self.read_last, self.keep = nn.Conv2d(3, half, 4, 2, 1, bias=False), nn.Conv2d(half, 4, 1)
         self.down4 = _convolution(half, quarter, 3, 2)
         self.down8 = nn.Sequential(_convolution(quarter, eighth, 3, 2), _convolution(eighth, eighth))
         self.down16 = nn.Sequential(_convolution(eighth, sixteenth, 3, 2), _convolution(sixteenth, sixteenth))
@@ -42,21 +43,25 @@ class EdgeNetwork(nn.Module):
         self.purity = nn.Conv2d(half, 2, 1)
         self.read_line, self.read_stem = nn.Conv2d(8, half, 1, bias=False), nn.Conv2d(half, half, 1)
         self.output, self.gain = nn.Conv2d(half, 8, 3, padding=1), nn.Conv2d(half, 8, 1)
-        for layer in self.output, self.gain:
+        for layer in self.output, self.gain, self.read_last, self.keep:
             nn.init.zeros_(layer.weight)
         self.gain.bias = nn.Parameter(torch.full((8,), 0.4))
+        self.keep.bias = nn.Parameter(torch.full((4,), -2.0))
         for name, values in _create_constants().items():
             self.register_buffer(name, values, persistent=False)
 
-    def forward(self, tiles: Tensor) -> Tensor:
+    def forward(self, tiles: Tensor, last: Tensor) -> Tensor:
         """Return alpha before it is clipped, and its slope by luma in [0, 1]: [B, 2, TILE, TILE].
 
-        The tiles are uint8 [B, TILE, TILE, 4]: RGB and 255 times the rough probability.
+        The tiles are uint8 [B, TILE, TILE, 4]: RGB and 255 times the rough probability. `last`, uint8
+        [B, TILE, TILE, 2], has the alpha of the frame before along the flow, and the trust in it: 0 without one.
         """
         inputs = (tiles.float() / 255 - 0.5).permute(0, 3, 1, 2)
         blocks = F.conv2d(inputs, self.get_buffer("to_blocks"), stride=2)
         small = F.conv2d(blocks, self.get_buffer("to_means"), stride=2)
-        x2 = self.stem(inputs)
+        before, trust = torch.split((last.float() / 255).permute(0, 3, 1, 2), [1, 1], 1)
+        known = torch.cat([before - 0.5, before - 0.5 - inputs[:, 3:], torch.ones_like(trust)], 1)
+        x2 = self.stem(inputs) + self.read_last(known * trust)
         x4 = self.down4(x2)
         x8 = self.down8(x4)
         x8 = self.up8(self.context8(x8 + _double(self.narrow16(self.context16(self.down16(x8))))))
@@ -64,7 +69,9 @@ class EdgeNetwork(nn.Module):
         line = self._apply_line(self._fit_line(x4, small), blocks)
         x2 = F.relu(self.read_line(line) + self.read_stem(x2) + _double(x4))
         rough = F.conv2d(blocks, self.get_buffer("to_rough"), self.get_buffer("half_alpha"))
-        return F.pixel_shuffle(self.output(x2) + self.gain(x2) * line + rough, 2)
+        alpha, slope = torch.split(F.pixel_shuffle(self.output(x2) + self.gain(x2) * line + rough, 2), [1, 1], 1)
+        keep = trust * F.pixel_shuffle(torch.sigmoid(self.keep(x2)), 2)
+        return torch.cat([alpha + keep * (before - alpha.clamp(0, 1)), slope], 1)
 
     def _collect_votes(self, x4: Tensor, x8: Tensor, small: Tensor) -> Tensor:
         """Return for each cell of stride 4 the mean vote of similar and near cells of stride 8."""

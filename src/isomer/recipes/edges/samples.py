@@ -6,12 +6,13 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import warp_backward
-from isomer.networks.edges import TILE
+from isomer.networks.edges import TILE, compute_trust
 from isomer.recipes.edges.hair import Values
 from isomer.synthetic.scene import Image
 from isomer.training.simulated_motion import smooth_noise
 
 _REAL = 0.5  # fraction of the samples with the stream's map; the others have their true mask with simulated errors
+_LASTING = 0.7  # fraction of the simulated errors that the frame before has too
 _DOUBTED = 0.2  # fraction of the samples whose map is unsure of a large region, on either side of the outline
 _PRINTED = 0.3  # fraction with spots on the object, so that another color alone is no evidence of a hole
 _OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
@@ -26,8 +27,26 @@ def find_outline(scene: Image) -> Image:
     return np.concatenate(points).astype(np.uint8)
 
 
-def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image]:
-    """Return a tile, uint8 [TILE, TILE, 4], and the same place at twice the size: RGB, alpha, and ropes."""
+def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image, Image, Image]:
+    """Return a sample, all in uint8.
+
+    Returns:
+        A tile, [TILE, TILE, 4]; the same place at twice the size, with RGB, alpha, and ropes; the tile of the frame
+        before; and the trust in that, [TILE, TILE].
+    """
+    place, errors, other_errors = rng.integers(1 << 30, size=3).tolist()
+    is_real, (now, earlier) = rng.random() < _REAL, np.split(scene, 2, 2)
+    tile, target = _draw_tile(now, outline, place, errors, is_real)
+    before, _ = _draw_tile(
+        earlier, outline, place, errors if is_real or rng.random() < _LASTING else other_errors, is_real
+    )
+    grays = (np.asarray(cv2.cvtColor(values, cv2.COLOR_RGBA2GRAY), np.uint8) for values in (tile, before))
+    return tile, target, before, compute_trust(*grays)
+
+
+def _draw_tile(scene: Image, outline: Image, place: int, errors: int, is_real: bool) -> tuple[Image, Image]:
+    """Return a tile and its target; `place` is the seed of the picture, and `errors` that of the map."""
+    rng = np.random.default_rng(place)
     center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
     top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
     crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], int(rng.integers(4)))[:: rng.choice((-1, 1))]
@@ -37,7 +56,8 @@ def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
     thin = cv2.resize(np.ascontiguousarray(crop[..., 5:]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
-    if rng.random() < _REAL and streamed.max() > 127:
+    rng = np.random.default_rng(errors)
+    if is_real and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
         rough = _simulate_map(rng, tile[..., 3] / np.float32(255))

@@ -8,14 +8,18 @@ from typing import TypeVar
 import cv2
 import numpy as np
 
+from isomer.flow import Flow
+from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou
+from isomer.media.images.decoded import as_decoded
 from isomer.pipeline import Segmenter
 from isomer.recipes.edges.hair import Values, add_hair
 from isomer.recipes.edges.ropes import draw_ropes
+from isomer.segment.edge_memory import estimate_flow
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
-from isomer.training.augmentation import compress_jpeg, warp_image
+from isomer.training.augmentation import compress_jpeg
 from isomer.training.simulated_motion import smooth_noise
 
 _Item = TypeVar("_Item")
@@ -32,6 +36,7 @@ _SHADED = 0.3  # fraction in which the object casts a shadow
 _CAMOUFLAGED = 0.15  # fraction in which a part of the object has the background's color, as a wheel on asphalt
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
+_STILL = 0.4  # fraction whose background does not move
 _MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
 
 
@@ -49,8 +54,12 @@ class SceneMaker:
         self._streams = [Segmenter(size=size, detail=size, appearance=0, edges="map", ahead=0) for size in (128, 192)]
 
     def __call__(self, rng: np.random.Generator) -> Image:
-        """Return a scene, uint8 [SIDE, SIDE, 7]: RGB, alpha, the stream's map or 0, ropes, and the lines behind."""
-        if rng.random() < _PHOTOGRAPHED:
+        """Return a scene, uint8 [SIDE, SIDE, 14].
+
+        It has RGB, alpha, the stream's map or 0, ropes, and the lines behind; then the same of the frame before,
+        carried along the estimated flow.
+        """
+        if is_photographed := rng.random() < _PHOTOGRAPHED:
             colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
             front, background = colors * alpha[..., None], colors
         else:
@@ -72,10 +81,26 @@ class SceneMaker:
         color, ropes = draw_ropes(rng, alpha * (rng.random() < _ROPED))
         ropes = _blur(ropes, rng.uniform(0.3, 1)) * (1 - alpha)
         front, alpha = front + ropes[..., None] * color, alpha + ropes
-        image = _record(rng, front + (1 - alpha[..., None]) * background)
-        rough = self._segment(rng, image, alpha, background.clip(0, 255).astype(np.uint8))
-        is_found = iou(rough >= 0.5, alpha >= 0.5) >= _MIN_IOU
-        return np.dstack([image, *map(probability_to_uint8, (alpha, rough * is_found, ropes, lines))])
+        flow = _draw_flow(rng)
+        behind = flow if is_photographed else _draw_flow(rng) * np.float32(rng.random() >= _STILL)
+        return self._film(rng, np.dstack([front, alpha, ropes, lines]), flow, background, behind)
+
+    def _film(self, rng: np.random.Generator, layers: Values, flow: Flow, background: Values, behind: Flow) -> Image:
+        """Return a scene as the middle one of three frames, in which the object and its background move."""
+        camera, images, truths = rng.integers(1 << 30), [], []
+        for time in -1, 0, 1:
+            moved = warp_backward(layers.astype(np.float32), time * flow)
+            light = moved[..., :3] + (1 - moved[..., 3:4]) * warp_backward(background.astype(np.float32), time * behind)
+            images.append(_record(np.random.default_rng(camera), rng, light))
+            truths.append(moved[..., 3:])
+        maps = [frame.probability for frame in _pick(rng, self._streams)(images)]
+        is_found = iou(maps[1] >= 0.5, truths[1][..., 0] >= 0.5) >= _MIN_IOU
+        before, now = (
+            np.dstack([images[n], probability_to_uint8(np.insert(truths[n], 1, maps[n] * is_found, 2))]) for n in (0, 1)
+        )
+        grays = (as_decoded(images[n]).gray((SIDE // 2, SIDE // 2)) for n in (1, 0))  # at the size of the tiles
+        estimated = np.asarray(2 * cv2.resize(estimate_flow(*grays), (SIDE, SIDE)), np.float32)
+        return np.dstack([now, warp_backward(before, estimated)])
 
     def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values]:
         """Return the colors of an object times its alpha, and the alpha."""
@@ -145,19 +170,13 @@ class SceneMaker:
         alpha = _blur(cv2.warpAffine(mask, matrix, (SIDE, SIDE)) / np.float32(255), zoom)
         return colors.astype(np.float32), np.asarray(np.clip(1.6 * (alpha - 0.5) + 0.5, 0, 1), np.float32)
 
-    def _segment(self, rng: np.random.Generator, image: Image, alpha: Values, background: Image) -> Values:
-        """Return the stream's map of a scene, as the middle one of three frames in which both layers move."""
-        motions, center = rng.normal(0, (0.03, 5, 5), (2, 3)), (SIDE / 2, SIDE / 2)
 
-        def move(layer: Image, angle: float, x: float, y: float) -> Image:
-            return warp_image(layer, similarity(angle, 1, center, (SIDE / 2 + x, SIDE / 2 + y)), (SIDE, SIDE))
-
-        def frame_at(time: int) -> Image:
-            moved = move(np.dstack([image, probability_to_uint8(alpha)]), *time * motions[0])
-            return np.where(moved[..., 3:] > 127, moved[..., :3], move(background, *time * motions[1]))
-
-        stream = _pick(rng, self._streams)
-        return list(stream([frame_at(-1), image, frame_at(1)]))[1].probability
+def _draw_flow(rng: np.random.Generator) -> Flow:
+    """Return the motion of a layer in one frame: it turns, shifts and sways."""
+    angle, x, y = rng.normal(0, (0.015, 3, 3)) * np.exp(rng.uniform(-1.5, 1.8))
+    sway = np.dstack([smooth_noise(rng, SIDE, 3, 10) + 0.4 * smooth_noise(rng, SIDE, 15, 50) for _ in range(2)])
+    turn = (pixel_grid(SIDE, SIDE) - SIDE / 2)[..., ::-1] * (-angle, angle)
+    return np.asarray(turn + (x, y) + 0.8 * np.hypot(x, y) ** 0.7 * rng.random() * sway, np.float32)
 
 
 def _pick(rng: np.random.Generator, items: Sequence[_Item]) -> _Item:
@@ -223,12 +242,12 @@ def _draw_streak(rng: np.random.Generator) -> Values:
     return np.asarray(kernel / kernel.sum(), np.float32)
 
 
-def _record(rng: np.random.Generator, light: Values) -> Image:
+def _record(camera: np.random.Generator, rng: np.random.Generator, light: Values) -> Image:
     """Return an image as a camera stores it: sharpened, noisy and compressed."""
-    if rng.random() < 0.3:
-        light = light + rng.uniform(0, 0.9) * (light - _blur(light, rng.uniform(0.8, 2)))
-    noise = rng.standard_normal((SIDE, SIDE, 1), np.float32) * 4 * rng.random() ** 2
-    return compress_jpeg(np.clip(light + noise + 0.5, 0, 255).astype(np.uint8), int(rng.integers(45, 98)))
+    if camera.random() < 0.3:
+        light = light + camera.uniform(0, 0.9) * (light - _blur(light, camera.uniform(0.8, 2)))
+    noise = rng.standard_normal((SIDE, SIDE, 1), np.float32) * 4 * camera.random() ** 2
+    return compress_jpeg(np.clip(light + noise + 0.5, 0, 255).astype(np.uint8), int(camera.integers(45, 98)))
 
 
 def _blur(values: cv2.typing.MatLike, sigma: float) -> Values:

@@ -36,12 +36,13 @@ from isomer.synthetic.scene import Image
 from isomer.training.ema import MovingAverage
 
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
-_RATE = 4e-3
+_ALONE = 3  # samples of a step that have no frame before
+_RATE = 2.5e-3
 _TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
 _ROPE_WEIGHT = 8  # of a rope's pixels, beside that of all: they are so few that erasing them would cost nothing
 _HOLE_WEIGHT = 3  # of alpha that is missing well inside an object, where people see it at once
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
-_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 100, 20, 6000  # new scenes join during the training; each takes 0.9 MB
+_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 200, 16, 3000  # new scenes join during the training; each takes 2 MB
 _POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
 _TEXTURE_INTERVAL = 8  # frames between the textures of a video
 _SAVE_EVERY = 500  # steps
@@ -55,8 +56,8 @@ class ScenePool:
         self._maker, self._folder, self._count = maker, folder, 0
         self._scenes: list[tuple[Image, Image]] = []
 
-    def draw_batch(self, step: int) -> tuple[Tensor, Tensor]:
-        """Return the tiles of a step and their targets; see `draw_sample`."""
+    def draw_batch(self, step: int) -> list[Tensor]:
+        """Return the samples of a step, stacked; see `draw_sample`."""
         while self._count < min(_FIRST_SCENES + step // _STEPS_PER_SCENE, _MAX_SCENES):
             path = self._folder / f"{self._count:05d}.npy"
             if not path.exists():
@@ -68,8 +69,8 @@ class ScenePool:
             self._count += 1
         rng = np.random.default_rng([1, step])
         chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
-        tiles, targets = zip(*(draw_sample(rng, *self._scenes[index]) for index in chosen), strict=True)
-        return torch.from_numpy(np.stack(tiles)), torch.from_numpy(np.stack(targets))
+        samples = [draw_sample(rng, *self._scenes[index]) for index in chosen]
+        return [torch.from_numpy(np.stack(parts)) for parts in zip(*samples, strict=True)]
 
 
 def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> EdgeNetwork:
@@ -83,9 +84,11 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
     fine_truth = torch.empty(0, 1, TILE, TILE)
     for step in range(progress.resume() + 1, steps + 1):
         optimizer.param_groups[0]["lr"] = _RATE * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
-        tiles, targets = pool.draw_batch(step)
+        tiles, targets, before, trust = pool.draw_batch(step)
+        last = torch.zeros(_BATCH + len(fine), TILE, TILE, 2, dtype=torch.uint8)
+        last[_ALONE:_BATCH] = torch.stack([_recall(average.model, before[_ALONE:]), trust[_ALONE:]], -1)
         # The second pass of the step before shares the batch, so that both have the same batch statistics.
-        outputs = network(torch.cat([tiles, fine]))
+        outputs = network(torch.cat([tiles, fine]), last)
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
         errors = compute_errors(alpha, truth)
         emphasis = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
@@ -105,6 +108,13 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
             progress.save(step)
     return average.model
+
+
+def _recall(network: EdgeNetwork, tiles: Tensor) -> Tensor:
+    """Return 255 times the alpha of tiles, uint8 [B, TILE, TILE], a little blurred as by carrying it."""
+    alpha = network(tiles, torch.zeros_like(tiles[..., :2]))[:, :1].clamp(0, 1)
+    blurred = F.avg_pool2d(alpha, 3, 1, 1, count_include_pad=False)
+    return (255 * torch.lerp(alpha, blurred, 0.5 * torch.rand(len(alpha), 1, 1, 1))[:, 0]).round().byte()
 
 
 def _find_inside(targets: Tensor) -> Tensor:
@@ -138,8 +148,9 @@ def compute_errors(alpha: Tensor, truth: Tensor) -> Tensor:
 
 def export_edges(network: EdgeNetwork, path: Path) -> None:
     """Write the network as ONNX with float16 weights."""
-    tiles = {"tiles": torch.zeros(2, TILE, TILE, 4, dtype=torch.uint8)}
-    model = export_onnx(network.eval(), tiles, ({0: torch.export.Dim("count")},), "alpha").model_proto
+    inputs = {name: torch.zeros(2, TILE, TILE, size, dtype=torch.uint8) for name, size in (("tiles", 4), ("last", 2))}
+    count = {0: torch.export.Dim("count")}
+    model = export_onnx(network.eval(), inputs, (count, count), "alpha").model_proto
     store_as_float16(model)
     write_onnx(model, path)
 

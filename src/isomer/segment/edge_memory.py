@@ -1,0 +1,84 @@
+"""What the edges know of the frame before.
+
+A tile's result is reused while its part of the picture is at rest: the slope follows small motion, and the outline
+stays calm. Elsewhere the network reads its last alpha, carried along the flow.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow import DISFlow, Flow
+from isomer.flow.warp import warp_backward
+from isomer.masks import Window
+from isomer.media.images.decoded import Image
+from isomer.media.images.yuv import LUMA
+from isomer.networks.edges import SLOPE_UNIT, compute_trust
+from isomer.segment import memory
+
+_CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
+_AROUND = np.ones((5, 5), np.uint8)
+_RGB_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
+
+
+class Tile(NamedTuple):
+    """A part of a grid with the network's result for it."""
+
+    window: Window
+    inputs: Image  # RGB and the map, [TILE, TILE, 4]
+    outputs: NDArray[np.float32]  # alpha and its slope, times `TILE_WEIGHTS`, [2, TILE, TILE]
+
+    def is_at_rest(self, inputs: Image) -> bool:
+        """Return whether the result holds for the inputs of another frame's grid."""
+        change = cv2.resize(cv2.absdiff(inputs[self.window], self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
+        return bool((change * _CHANGE_WEIGHTS).max() <= memory.RULES.max_tile_change)
+
+    def follow(self, inputs: Image) -> NDArray[np.float32]:
+        """Return the outputs for these inputs: alpha changes with luma."""
+        outputs = np.array(self.outputs, np.float32)
+        change = cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F)
+        outputs[0] += outputs[1] * cv2.transform(change, _RGB_TO_ALPHA)
+        return outputs
+
+
+class EdgeMemory:
+    """The results of the frame before.
+
+    Attributes:
+        tiles: Its tiles, by the side of their grid's cells.
+    """
+
+    def __init__(self) -> None:
+        self.tiles: dict[int, list[Tile]] = {}
+        self._last: tuple[Image, NDArray[np.float32]] | None = None
+
+    def clear(self) -> None:
+        """Forget everything."""
+        self.tiles, self._last = {}, None
+
+    def keep(self, inputs: Image, alpha: NDArray[np.float32]) -> None:
+        """Keep a grid's RGB and map, [h, w, 4], and its alpha before clipping."""
+        self._last = inputs, alpha
+
+    def carry(self, inputs: Image) -> Image | None:
+        """Return the kept alpha as it lies in the next grid, and the trust in it, uint8 [h, w, 2]; None without one."""
+        if self._last is None:
+            return None
+        before, alpha = self._last
+        gray, old_gray = (np.asarray(cv2.cvtColor(x, cv2.COLOR_RGBA2GRAY), np.uint8) for x in (inputs, before))
+        flow = estimate_flow(gray, old_gray)
+        trust = compute_trust(gray, warp_backward(old_gray, flow))
+        # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
+        change = cv2.absdiff(inputs[..., 3], warp_backward(np.ascontiguousarray(before[..., 3]), flow))
+        trust[cv2.dilate(change, _AROUND) > 128] = 0
+        carried = cv2.convertScaleAbs(warp_backward(alpha.clip(0, 1), flow), alpha=255)
+        return np.asarray(cv2.merge([carried, trust]), np.uint8)
+
+
+def estimate_flow(gray: Image, before: Image) -> Flow:
+    """Return the flow along which the last alpha is carried; stored maps have none, and a finer one gains little."""
+    return DISFlow("ultrafast", refinements=0).estimate_gray(gray, before)
