@@ -6,7 +6,7 @@ stays calm. Elsewhere the network reads its last alpha, carried along the flow.
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
@@ -64,19 +64,30 @@ class EdgeMemory:
         """Keep a grid's RGB and map, [h, w, 4], and its alpha before clipping."""
         self._last = inputs, alpha
 
-    def carry(self, inputs: Image) -> Image | None:
-        """Return the kept alpha as it lies in the next grid, and the trust in it, uint8 [h, w, 2]; None without one."""
-        if self._last is None:
+    def carry(self, inputs: Image, windows: list[Window]) -> Image | None:
+        """Return the kept alpha as it lies in the next grid, and the trust in it, uint8 [h, w, 2]; None without one.
+
+        Only the box around the windows is filled: of a calm picture it is a small part.
+        """
+        if self._last is None or not windows:
             return None
-        before, alpha = self._last
-        gray, old_gray = (np.asarray(cv2.cvtColor(x, cv2.COLOR_RGBA2GRAY), np.uint8) for x in (inputs, before))
-        flow = estimate_flow(gray, old_gray)
-        trust = compute_trust(gray, warp_backward(old_gray, flow))
-        # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
-        change = cv2.absdiff(inputs[..., 3], warp_backward(np.ascontiguousarray(before[..., 3]), flow))
-        trust[cv2.dilate(change, _AROUND) > 128] = 0
-        carried = cv2.convertScaleAbs(warp_backward(alpha.clip(0, 1), flow), alpha=255)
-        return np.asarray(cv2.merge([carried, trust]), np.uint8)
+        rows, columns = (
+            slice(min(side.start for side in sides), max(side.stop for side in sides))
+            for sides in zip(*windows, strict=True)
+        )
+        last = np.zeros((*inputs.shape[:2], 2), np.uint8)
+        last[rows, columns] = _carry(*(values[rows, columns] for values in (inputs, *self._last)))
+        return last
+
+
+def _carry(inputs: NDArray[Any], before: NDArray[Any], alpha: NDArray[Any]) -> cv2.typing.MatLike:
+    gray, old_gray = (np.asarray(cv2.cvtColor(x, cv2.COLOR_RGBA2GRAY), np.uint8) for x in (inputs, before))
+    old_map, old_alpha = cv2.extractChannel(before, 3), cv2.convertScaleAbs(alpha.clip(0, 1), alpha=255)
+    planes = np.asarray(cv2.merge([old_gray, old_map, old_alpha, old_alpha]), np.uint8)  # four are as fast as one
+    carried = [np.asarray(x, np.uint8) for x in cv2.split(warp_backward(planes, estimate_flow(gray, old_gray)))]
+    # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
+    change = cv2.dilate(cv2.absdiff(cv2.extractChannel(inputs, 3), carried[1]), _AROUND)
+    return cv2.merge([carried[2], compute_trust(gray, carried[0]) * (change <= 128)])
 
 
 def estimate_flow(gray: Image, before: Image) -> Flow:

@@ -137,7 +137,7 @@ class EdgeRefiner:
         for tile in at_rest:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
         stale = list(_place_tiles(outline))
-        computed = list(self._compute_tiles(inputs, memory.carry(inputs) if stale and is_first else None, stale))
+        computed = list(self._compute_tiles(inputs, memory.carry(inputs, stale) if is_first else None, stale))
         memory.tiles[cell] = at_rest + computed
         windows = [tile.window for tile in memory.tiles[cell]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
