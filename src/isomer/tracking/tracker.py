@@ -21,7 +21,7 @@ from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
 _NEAREST = 3  # number of references with which a frame is compared
-_MIN_AGREEMENT = 0.5  # IoU with the rough maps of other frames below which SAM 2 cannot track an object
+_MIN_AGREEMENT = 0.5  # IoU with the masks of other frames below which SAM 2 has lost an object
 _SHARPNESS = np.float32(2)  # factor of the logits: soft outlines flicker more
 
 
@@ -195,6 +195,9 @@ class _Trail:
         around = rough if self._mask is None else touched_regions(rough, self._mask) | self._mask
         close_up = self._tracker.close_up(position, around)
         proposal = close_up.find(memories, self._memory)
+        if proposal and self._mask is not None and _has_leapt(self._mask, proposal.logits > 0, around):
+            around, close_up = self._mask, self._tracker.close_up(position, self._mask)
+            proposal = close_up.find(memories, self._memory)
         if not proposal or close_up.cuts_off(proposal.logits > 0):
             wider = self._tracker.close_up(position, around | (proposal.logits > 0) if proposal else around & False)
             if wider is not close_up:
@@ -204,6 +207,11 @@ class _Trail:
             return np.full(rough.shape, -CERTAIN, np.float32)
         self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
         return proposal.logits
+
+
+def _has_leapt(before: Mask, found: Mask, group: Mask) -> bool:
+    """Whether SAM 2 may have gone over to a neighbor, because its close-up showed the object as one of a group."""
+    return max(iou(before, found), iou(before, group)) < _MIN_AGREEMENT
 
 
 def _rate_in_box(candidate: Candidate, box: Mask) -> float:
