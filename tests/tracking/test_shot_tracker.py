@@ -4,6 +4,7 @@ from unittest.mock import Mock, patch
 
 import numpy as np
 import pytest
+from color_sam import ColorSam
 from drawn_objects import RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Session, segment_video
@@ -157,3 +158,12 @@ def test_an_object_that_is_split_off_takes_its_scraps_along():
         results.set_objects(VideoObjects([], results.frame_times, [before.astype(np.uint8)]), [])
         Layers(results, 0, before.shape).draw(Prompt(0, 2, source_id=1), probability)
         assert results.labels[0][0, [0, 100, 250]].tolist() == [2, 2, 1]
+
+
+def test_one_of_a_group_does_not_become_its_larger_twin():
+    one, twin, group = np.zeros((3, 96, 320), bool)
+    one[35:60, 20:40] = twin[20:80, 200:260] = group[20:80, 20:260] = True
+    image = np.where((one | twin)[..., None], np.uint8([220, 30, 30]), np.uint8(120))
+    tracker = Tracker(ColorSam(), Shot(lambda positions: [image] * len(positions), range(4), key_interval=1))
+    masks = [frame.probability > 0.5 for frame in tracker.track([Prompt(0, 1, mask=one)], lambda _: group)]
+    assert [(mask[one].mean() > 0.8, mask[twin].any()) for mask in masks] == [(True, False)] * 4
