@@ -21,7 +21,7 @@ from isomer.networks.edges import SLOPE_UNIT, compute_trust
 from isomer.segment import memory
 
 _CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
-_AROUND = np.ones((5, 5), np.uint8)
+_AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which the last alpha is not trusted
 _RGB_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
 
 
