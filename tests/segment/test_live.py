@@ -194,7 +194,7 @@ def test_frames_do_not_wait_for_the_networks_and_get_their_newest_map_along_the_
             done.release()
         return (rendered[request.frame.index][1] > 0).astype(np.float32)
 
-    stream = follow_live([frame for frame, _ in rendered], predict, KeyFrameMatcher(384))
+    stream = follow_live([frame for frame, _ in rendered], predict, KeyFrameMatcher(384), max_step=4)
     try:
         *_, (frame, probability, _) = islice(stream, 9)  # while the networks are busy with frame 1
         assert iou(probability >= 0.5, rendered[frame.index][1] == 1) > 0.72  # 0.54 where it was

@@ -4,7 +4,6 @@ from unittest.mock import Mock, patch
 
 import numpy as np
 import pytest
-from color_sam import ColorSam
 from drawn_objects import RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Session, segment_video
@@ -12,7 +11,8 @@ from isomer.flow.shot import Shot
 from isomer.masks import iou
 from isomer.media.images.files import write_image
 from isomer.media.reading import folder
-from isomer.objects.tracked_object import FrameTime
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
 from isomer.tracking.clicks import ClickReader
@@ -160,10 +160,16 @@ def test_an_object_that_is_split_off_takes_its_scraps_along():
         assert results.labels[0][0, [0, 100, 250]].tolist() == [2, 2, 1]
 
 
-def test_one_of_a_group_does_not_become_its_larger_twin():
+@pytest.mark.parametrize("kind", ["add", "remove"])
+def test_one_of_a_group_does_not_become_its_twin(color_sam, kind):
     one, twin, group = np.zeros((3, 96, 320), bool)
-    one[35:60, 20:40] = twin[20:80, 200:260] = group[20:80, 20:260] = True
-    image = np.where((one | twin)[..., None], np.uint8([220, 30, 30]), np.uint8(120))
-    tracker = Tracker(ColorSam(), Shot(lambda positions: [image] * len(positions), range(4), key_interval=1))
-    masks = [frame.probability > 0.5 for frame in tracker.track([Prompt(0, 1, mask=one)], lambda _: group)]
-    assert [(mask[one].mean() > 0.8, mask[twin].any()) for mask in masks] == [(True, False)] * 4
+    one[25:75, 20:60] = twin[20:80, 200:260] = group[20:80, 20:260] = True
+    images = [np.where((one | twin)[..., None], np.uint8([220, 30, 30]), np.uint8(110 + 9 * n)) for n in range(4)]
+    results, labels = Results(), [group.view(np.uint8)] * 4
+    for position in range(4):
+        results.append(FrameTime(position, position / 24), group * np.uint8(255))
+    results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), ())
+    with Session(images, results) as session:
+        session.add(Correction(0, **{kind: ((40 / 320, 0.5),)}))
+        rest = [(mask[one].mean() < 0.2, mask[twin].all()) for mask in session.masks(1)]
+    assert rest == [(True, True)] * 4

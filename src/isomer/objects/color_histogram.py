@@ -9,7 +9,6 @@ from numpy.typing import NDArray
 _SHAPE = (8, 16, 16)  # number of bins for lightness and for the two color axes of CIE Lab
 _MAX_CHROMA = 64
 """Distance from gray, in units of Lab, up to which colors have their own bins; few things are more colorful."""
-_NEIGHBOR_WEIGHTS = (0.25, 0.5, 0.25)  # smoothing over neighboring bins, because light changes
 
 COLOR_COUNT = int(np.prod(_SHAPE))
 """Number of color indices."""
@@ -38,11 +37,5 @@ def count_colors(colors: ColorIndices) -> NDArray[np.float32]:
 
 
 def normalize_counts(counts: NDArray[np.float32]) -> ColorHistogram:
-    """Return the smoothed histogram of pixel counts, float32 [COLOR_COUNT]; all 0 if there are no pixels."""
-    smoothed = counts.reshape(_SHAPE)
-    for axis in range(smoothed.ndim):
-        padding = [(1, 1) if other == axis else (0, 0) for other in range(smoothed.ndim)]
-        padded = np.pad(smoothed, padding, mode="edge")
-        shifted = (np.take(padded, range(shift, shift + smoothed.shape[axis]), axis) for shift in range(3))
-        smoothed = np.sum([weight * bins for weight, bins in zip(_NEIGHBOR_WEIGHTS, shifted, strict=True)], axis=0)
-    return np.asarray(smoothed.ravel() / max(float(smoothed.sum()), 1), np.float32)
+    """Return the histogram of pixel counts, float32 [COLOR_COUNT]; all 0 if there are no pixels."""
+    return counts / np.float32(max(float(counts.sum()), 1))

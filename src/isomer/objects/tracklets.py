@@ -36,9 +36,7 @@ from isomer.objects.touching import ObjectState
 # diagonal of its box.
 _MAX_GAP = 0.3  # between two parts of an object
 _TOUCHING = 5  # pixels of a gap that still counts as touching
-_MAX_SWING = 0.6  # change of the offset between the centers; a larger one counts if the groups are apart:
-_APART_GAP = 0.15  # gap above which they are apart in a frame
-_APART_FRACTION = 0.2  # fraction of such frames for the full cost; a post that an object passes separates it briefly
+_MAX_SWING = 0.6  # change of the offset between the centers; a larger one counts for the frames without touching
 _MAX_MISSING = 0.34  # fraction of the smaller group's colors that the larger may lack
 _MAX_FREQUENCY_RATIO = 3  # a color may be so many times as frequent in a part as in the whole
 _SAME_TRACK_SCORE = 0.25  # added for groups in different frames if the tracker took both for the same object
@@ -260,8 +258,7 @@ def _score(first: _Group, second: _Group) -> float:
     score = _MAX_GAP - float(np.percentile(gaps.values, _PERCENTILE)) / size
     offsets = first.centers(gaps.frames) - second.centers(gaps.frames)
     swing = float(np.linalg.norm(np.ptp(offsets, axis=0))) / size
-    apart = float(np.mean(gaps.values > max(_TOUCHING, _APART_GAP * size)))
-    score -= max(0, swing - _MAX_SWING) * min(1, apart / _APART_FRACTION)
+    score -= max(0, swing - _MAX_SWING) * float(np.mean(gaps.values > _TOUCHING))
     # Other colors tell a companion from a part, but a tiny part such as a shoe may have its own.
     if gaps.values.min() > _TOUCHING and min(first.area, second.area) >= _MIN_AREA:
         score += min(0, color_score)

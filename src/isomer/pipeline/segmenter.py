@@ -118,7 +118,7 @@ class Segmenter:
         """Yield each frame of a camera at once, with the networks' newest result, moved along the flow.
 
         The networks run in another thread and skip frames, so fast limbs can lag and two runs differ. The arguments
-        are those of a call of the segmenter. `max_step`, `smoothing`, `passes`, `batch` and `ahead` have no effect.
+        are those of a call of the segmenter. `smoothing`, `passes`, `batch` and `ahead` have no effect.
         """
         _check_threshold(object_threshold)
         if self._options.needs_tracking:

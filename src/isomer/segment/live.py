@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
+from functools import partial
 from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
@@ -13,12 +14,10 @@ import numpy as np
 
 from isomer.flow.correspondence import Correspondence, KeyFrameMatcher, extend
 from isomer.flow.cuts import split_into_shots
-from isomer.flow.key_frames import MAX_KEY_DISTANCE, is_slow
+from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_STEP, is_slow
 from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.segment import memory
-
-_SLOW_STEP = 4  # temporal step of the flow while little moves, in frames
 
 
 class Request(NamedTuple):
@@ -38,7 +37,7 @@ class Request(NamedTuple):
 
 
 def follow_live(
-    frames: Iterable[Frame], predict: Callable[[Request], Probability], matcher: KeyFrameMatcher
+    frames: Iterable[Frame], predict: Callable[[Request], Probability], matcher: KeyFrameMatcher, max_step: int
 ) -> Generator[tuple[Frame, Probability, bool], None, None]:
     """Yield each frame at once, with its probability map and whether it starts a shot; only such a frame waits.
 
@@ -48,16 +47,17 @@ def follow_live(
         frames: Frames as they arrive.
         predict: Runs the slow networks, in a thread of its own.
         matcher: Estimates the flow from frame to frame.
+        max_step: Temporal step of the networks' flow while little moves, in frames.
     """
     with ThreadPoolExecutor(1, "isomer-memory") as worker:
         for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
-            yield from _follow_shot(map(itemgetter(2), shot), lambda request: worker.submit(predict, request), matcher)
+            yield from _follow_shot(map(itemgetter(2), shot), partial(worker.submit, predict), matcher, max_step)
 
 
 def _follow_shot(
-    frames: Iterator[Frame], submit: Callable[[Request], Future[Probability]], matcher: KeyFrameMatcher
+    frames: Iterator[Frame], submit: Callable[[Request], Future[Probability]], matcher: KeyFrameMatcher, max_step: int
 ) -> Iterator[tuple[Frame, Probability, bool]]:
-    recent = deque([next(frames)], maxlen=_SLOW_STEP)
+    recent = deque([next(frames)], maxlen=min(max_step, MAX_STEP))
     gray = matcher.gray(recent[0])
     known = submit(Request(recent[0], recent[0], None, 1)).result()
     yield recent[0], known, True

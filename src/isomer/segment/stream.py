@@ -77,7 +77,7 @@ class Stream:
             side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
             self._compute_appearance = load_appearance_network(runtime, side)
         self._refiner = DetailRefiner(preset.detail, runtime)
-        self._preset = preset
+        self._preset, self._max_step = preset, options.max_step
         self._window = None if options.crop is None else parse_crop(str(options.crop))
         self._refine_edges = EdgeRefiner(options.edges, runtime, self._window)
         self._takes_small_frames = isinstance(preset.flow, str)  # the estimators of users may need all pixels
@@ -169,7 +169,7 @@ class Stream:
             values = probability_to_uint8(probability)
             return FrameMaps(frame, values, values, backward_flow(frame, starts_shot) if objects else None)
 
-        with closing(follow_live(frames, predict, KeyFrameMatcher(self._preset.size))) as followed:
+        with closing(follow_live(frames, predict, KeyFrameMatcher(self._preset.size), self._max_step)) as followed:
             yield from self._restore(settle_maps(starmap(to_maps, followed)))
 
     def _restore(self, stream: Iterator[FrameMaps]) -> Iterator[FrameMaps]:

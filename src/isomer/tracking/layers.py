@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, to_logits, to_probability, touched_regions
+from isomer.masks import Mask, Probability, touched_regions
 from isomer.media import LabelMap
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.results import Results
@@ -16,7 +16,6 @@ from isomer.tracking.geometry import subtract
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.rules import RULES
 
-_UNSURE = 0.02  # probability of the tracker above which the logits that the object had count too
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
 _CRACK = np.ones((5, 5), np.uint8)  # a narrower gap is a crack, as between two objects that a click has split
 
@@ -54,10 +53,6 @@ class Layers:
         if prompt.rest_id and (probability >= 0.5).any():
             rest = select_large(subtract(own, probability >= 0.5), own, RULES.min_share / 2)
             own, owners = own & ~rest, np.where(rest, prompt.rest_id, owners).astype(np.uint8)
-        # Where the tracker is unsure, the object stays as it was, unless the user has found too much in it.
-        if prompt.effect in (Effect.EXTEND, Effect.TRIM) and (prompt.add or not prompt.remove):
-            supported = to_probability(to_logits(probability) + to_logits(self.probability))
-            probability = np.where(own & (probability > _UNSURE), np.maximum(probability, supported), probability)
         mask = probability >= self._results.threshold
         others = self.mask & ~own
         if prompt.source_id or prompt.rest_id:  # toes that the tracker has missed would float beside another object

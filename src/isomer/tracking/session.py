@@ -307,8 +307,8 @@ class Session:
         erases = prompt.effect is Effect.ERASE
 
         def read_mask(position: int) -> Mask:
-            layers = self._read_layers(tracker, position)
-            return layers.mask if erases else layers.mask_of(prompt.object_id, prompt.source_id)
+            # Not the object that a thing is taken from: in a close-up of a group, SAM 2 goes over to a neighbor.
+            return self._read_layers(tracker, position).mask_of(0 if erases else prompt.object_id)
 
         frames = tracker.track(prompts, read_mask, () if erases else earlier)
         if erases:  # a click on a part must not erase the whole in other frames

@@ -192,7 +192,6 @@ def _compare(sighting: Sighting, other: Sighting) -> float:
     one, two = np.array(first.box), np.array(second.box)
     sizes = np.sqrt(one[2:].prod()) + 1e-6, np.sqrt(two[2:].prod()) + 1e-6
     distance = np.linalg.norm(one[:2] + one[2:] / 2 - two[:2] - two[2:] / 2) / (max(sizes) + 0.2)
-    # Limbs change the width of a box more than its height.
-    width, height = (np.minimum(one[2:], two[2:]) + 1e-6) / (np.maximum(one[2:], two[2:]) + 1e-6)
+    likeness = np.sqrt(np.prod((np.minimum(one[2:], two[2:]) + 1e-6) / (np.maximum(one[2:], two[2:]) + 1e-6)))
     kind = 1 if kind_of(first.name) == kind_of(second.name) else 0.3
-    return float(kind * width**0.25 * height**0.75 / (1 + distance))
+    return float(kind * likeness / (1 + distance))

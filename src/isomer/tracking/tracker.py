@@ -195,9 +195,6 @@ class _Trail:
         around = rough if self._mask is None else touched_regions(rough, self._mask) | self._mask
         close_up = self._tracker.close_up(position, around)
         proposal = close_up.find(memories, self._memory)
-        if proposal and self._mask is not None and _has_leapt(self._mask, proposal.logits > 0, around):
-            around, close_up = self._mask, self._tracker.close_up(position, self._mask)
-            proposal = close_up.find(memories, self._memory)
         if not proposal or close_up.cuts_off(proposal.logits > 0):
             wider = self._tracker.close_up(position, around | (proposal.logits > 0) if proposal else around & False)
             if wider is not close_up:
@@ -207,11 +204,6 @@ class _Trail:
             return np.full(rough.shape, -CERTAIN, np.float32)
         self._mask, self._memory = proposal.logits > 0, close_up.memorize(proposal)
         return proposal.logits
-
-
-def _has_leapt(before: Mask, found: Mask, group: Mask) -> bool:
-    """Whether SAM 2 may have gone over to a neighbor, because its close-up showed the object as one of a group."""
-    return max(iou(before, found), iou(before, group)) < _MIN_AGREEMENT
 
 
 def _rate_in_box(candidate: Candidate, box: Mask) -> float:
