@@ -17,7 +17,7 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
 from isomer.tracking.clicks import ClickReader
 from isomer.tracking.close_up import Candidate
-from isomer.tracking.drawing import ignore_leaps
+from isomer.tracking.drawing import track_erasure
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.tracker import Reference, TrackedFrame, Tracker, _Trail
@@ -120,14 +120,17 @@ def test_the_search_in_the_frame_of_a_prompt_begins_at_its_mask():
     assert np.array_equal(tracker.close_up.call_args_list[0].args[1], logits > 0)
 
 
-@pytest.mark.parametrize(
-    ("areas", "erased"),
-    [((2, 6, 18, 50), (2, 6, 18, 50)), ((2, 45, 0, 50, 3), (2, 0, 0, 0, 3))],
-    ids=["nears", "leaps"],
-)
-def test_a_thing_to_erase_may_grow_but_not_leap(areas, erased):
-    frames = (TrackedFrame(n, (np.arange(100)[None] < area).astype(np.float32)) for n, area in enumerate(areas))
-    assert tuple(frame.probability.sum() for frame in ignore_leaps(frames)) == erased
+@pytest.mark.parametrize("has_rest", [True, False])
+def test_an_erasure_that_goes_over_to_the_whole_leaves_what_stayed_in_its_frame(color_sam, has_rest):
+    part, rest = np.zeros((2, 96, 160), bool)
+    part[30:60, 30:50] = rest[20:80, 50:120] = True
+    image = np.where(part[..., None], np.uint8([30, 30, 220]), np.where(rest[..., None], np.uint8([220, 30, 30]), 120))
+    tracker = Tracker(color_sam, Shot(lambda positions: [image] * len(positions), range(3), key_interval=1))
+    track, prompt = tracker.track, Prompt(0, 1, mask=part, effect=Effect.ERASE)
+    whole = [TrackedFrame(n, (part | rest).astype(np.float32)) for n in range(3)]
+    tracker.track = lambda prompts, read_mask: iter(whole) if prompts[0] is prompt else track(prompts, read_mask)
+    for frame in track_erasure(tracker, prompt, lambda _: rest & has_rest):
+        assert iou(frame.probability > 0.5, part if has_rest else part | rest) > 0.85
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,7 @@ CUES = 4
 
 _POINTS = 12  # per side of the grid of points from which motions are estimated
 _MIN_POINTS = 8
+_CONTEXT = 16  # pixels of the surroundings, beyond half the size of the object
 _TOLERANCE = 0.7  # pixels by which the flow of a point may differ from the motion that it supports
 _LEVELS_PER_PIXEL = 6  # a difference of the flow by one pixel counts like one of so many gray levels
 _MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
@@ -46,7 +47,7 @@ def compute_motion_cues(
     x, y, width, height = cv2.boundingRect((probability[window] >= 0.5).view(np.uint8))
     x, y = x + window[1].start, y + window[0].start
     cues = []
-    for margin, is_part in (max(width, height) // 2 + 1, probability < 0.1), (0, probability > 0.6):
+    for margin, is_part in (max(width, height) // 2 + _CONTEXT, probability < 0.1), (0, probability > 0.6):
         rows, columns = np.s_[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin]
         motions = ((link, _fit_motion(link, (rows, columns), is_part, is_wide=margin > 0)) for link in neighbors)
         deviations = [_compare(neighbor, motion, window) for neighbor, motion in motions if motion is not None]

@@ -38,4 +38,4 @@ def count_colors(colors: ColorIndices) -> NDArray[np.float32]:
 
 def normalize_counts(counts: NDArray[np.float32]) -> ColorHistogram:
     """Return the histogram of pixel counts, float32 [COLOR_COUNT]; all 0 if there are no pixels."""
-    return counts / np.float32(max(float(counts.sum()), 1))
+    return np.asarray(counts / max(float(counts.sum()), 1), np.float32)

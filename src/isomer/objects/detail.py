@@ -23,7 +23,6 @@ _STRIDE = 32  # the side of a close-up is a multiple of it
 _MARGIN = 0.1  # space around an object, as a fraction of its longer side
 _MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
-_SMALL = 0.2  # fraction of the largest object's box below which another one gets no close-up
 
 KnownMap = tuple[Probability, Correspondence]
 """The refined map of another frame, and the correspondence to that frame."""
@@ -67,7 +66,7 @@ class DetailRefiner:
         width, height = image.size
         columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
         refined, size = resize_map(rough, rows, columns), (self._side, self._side)
-        for box in find_close_ups(rough >= 0.5):
+        for box in self._find_close_ups(rough >= 0.5):
             window = _to_window(box, refined.shape)
             rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
             close_up, part = image.resize(size, _to_window(rounded, (height, width))), refined[window]
@@ -81,6 +80,9 @@ class DetailRefiner:
             }
             part[:] = to_probability(resize_map(self._predict(self._network, inputs, part), *part.shape))
         return refined
+
+    def _find_close_ups(self, mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
+        return find_close_ups(mask)
 
     def _predict(self, network: NetworkFunction, inputs: Inputs, rough: Probability) -> Logits:
         """Return the logits of a close-up; `_legacy` mixes in `rough`, the map of that part."""
@@ -134,8 +136,7 @@ def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
         surroundings[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin] = 1
     boxes = sorted(_find_boxes(surroundings), key=lambda box: -box[2] * box[3])
     for x, y, width, height in boxes[:_MAX_CLOSE_UPS]:
-        if width * height >= _SMALL * boxes[0][2] * boxes[0][3]:
-            yield np.array([(y, x), (y + height, x + width)]) / mask.shape
+        yield np.array([(y, x), (y + height, x + width)]) / mask.shape
 
 
 def _find_boxes(mask: NDArray[np.uint8]) -> Iterator[cv2.typing.Rect]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
-from functools import partial
 from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
@@ -51,7 +50,7 @@ def follow_live(
     """
     with ThreadPoolExecutor(1, "isomer-memory") as worker:
         for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
-            yield from _follow_shot(map(itemgetter(2), shot), partial(worker.submit, predict), matcher, max_step)
+            yield from _follow_shot(map(itemgetter(2), shot), lambda r: worker.submit(predict, r), matcher, max_step)
 
 
 def _follow_shot(

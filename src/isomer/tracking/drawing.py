@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 
 import numpy as np
 from numpy.typing import NDArray
@@ -10,24 +10,24 @@ from numpy.typing import NDArray
 from isomer.flow.cuts import is_repeated
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
+from isomer.masks import Mask
 from isomer.results import Results
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Prompt
-from isomer.tracking.tracker import TrackedFrame
-
-_MAX_GROWTH = 4  # times the largest area so far, above which a tracked mask is of another thing
+from isomer.tracking.tracker import TrackedFrame, Tracker
 
 
-def ignore_leaps(frames: Iterable[TrackedFrame]) -> Iterator[TrackedFrame]:
-    """Yield tracked frames, but empty where the thing leaps in size: from a part, SAM 2 may go over to its whole."""
-    largest = None
-    for frame in frames:
-        area = float(np.mean(frame.probability >= 0.5))
-        if largest is not None and area > _MAX_GROWTH * largest:
-            yield frame._replace(probability=np.zeros_like(frame.probability))
-        else:
-            largest = max(largest or 0, area)
-            yield frame
+def track_erasure(tracker: Tracker, prompt: Prompt, read_mask: Callable[[int], Mask]) -> Iterator[TrackedFrame]:
+    """Yield what to erase in all frames, given their masks; the prompt's frame has lost it already.
+
+    From a part, SAM 2 may go over to the whole. So what stays in that frame is tracked too, and stays in all.
+    """
+    rest = read_mask(prompt.position)
+    kept = tracker.track([Prompt(prompt.position, 1, mask=rest)], read_mask)  # in the same order; none without a rest
+    for frame in tracker.track([prompt], lambda _: np.zeros_like(rest)):
+        other = next(kept, None)
+        is_kept = resize_map(other.probability, *frame.probability.shape) >= 0.5 if other else False
+        yield frame._replace(probability=np.where(is_kept, 0, frame.probability))
 
 
 def draw_tracked(

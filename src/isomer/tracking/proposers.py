@@ -11,15 +11,14 @@ from isomer.masks import iou, to_probability
 from isomer.results import Results
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
+from isomer.tracking.shots import CENSUS
 from isomer.tracking.things import Thing
 from isomer.tracking.tracker import Tracker
 
 Proposer = Callable[[Shot, Results], Iterable[Prompt]]
 """Function from a shot and the results of its video to prompts, for any objects and frames of the shot."""
 
-_PROMPTS, _MAX_PROMPTS = 4, 6  # of an object in a shot, and in a long one; the tracker's time grows with their square
-_LONG = 200  # frames
-_SAMPLES = 12  # frames of each part of a shot that are compared
+_PROMPTS = 4  # of an object in a shot; the tracker's time grows with their square
 
 
 def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None = None) -> Iterator[Prompt]:
@@ -31,9 +30,9 @@ def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None 
         ids: IDs of the objects; None for all.
     """
     keys = shot.key_positions  # the tracker needs their features in any case
-    count = min(_PROMPTS if len(shot.positions) < _LONG else _MAX_PROMPTS, len(keys))
+    count = min(_PROMPTS, len(keys))
     for part in np.array_split(keys, count):
-        samples = part[:: -(-len(part) // _SAMPLES)].tolist()
+        samples = part[:: -(-len(keys) // CENSUS)].tolist()
         frames = {n: Layers(results, n, results.labels[n].shape) for n in samples}
         for object_id in [obj.id for obj in results.objects.objects] if ids is None else ids:
             maps = {position: layers.probability_of(object_id) for position, layers in frames.items()}
@@ -48,7 +47,7 @@ def propose_thing(tracker: Tracker, thing: Thing, object_id: int, streamed: Resu
         prompts = propose_from_maps(tracker.shot, streamed, [thing.object_id])
         yield [Prompt(prompt.position, object_id, rough=prompt.rough) for prompt in prompts]
         return
-    count = min(len(thing.sightings), _MAX_PROMPTS)
+    count = min(len(thing.sightings), _PROMPTS)
     sightings = [thing.sightings[n] for n in np.linspace(0, len(thing.sightings) - 1, count).round().astype(int)]
     sightings.sort(key=lambda sighting: -sighting.weight)
     boxes = [Prompt(sighting.position, object_id, box=sighting.detection.box) for sighting in sightings]

@@ -23,7 +23,7 @@ from isomer.objects.corrections import Correction
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.tracking.clicks import ClickReader
-from isomer.tracking.drawing import draw_tracked, ignore_leaps
+from isomer.tracking.drawing import draw_tracked, track_erasure
 from isomer.tracking.geometry import cell_at
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
@@ -304,15 +304,14 @@ class Session:
         earlier = [other for other in known if other.object_id == prompt.object_id and (other.add or other.remove)]
         fixed = corrected | self._find_painted(prompt.object_id) | ({prompt.position} if is_user else set())
 
-        erases = prompt.effect is Effect.ERASE
-
         def read_mask(position: int) -> Mask:
-            # Not the object that a thing is taken from: in a close-up of a group, SAM 2 goes over to a neighbor.
-            return self._read_layers(tracker, position).mask_of(0 if erases else prompt.object_id)
+            # Not of the object that a thing is split from: in a close-up of a group, SAM 2 goes over to a neighbor.
+            return self._read_layers(tracker, position).mask_of(prompt.object_id)
 
-        frames = tracker.track(prompts, read_mask, () if erases else earlier)
-        if erases:  # a click on a part must not erase the whole in other frames
-            frames = ignore_leaps(frames)
+        if prompt.effect is Effect.ERASE:
+            frames = track_erasure(tracker, prompt, lambda position: self._read_layers(tracker, position).mask)
+        else:
+            frames = tracker.track(prompts, read_mask, earlier)
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]

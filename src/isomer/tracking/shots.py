@@ -19,6 +19,9 @@ from isomer.results import Results
 
 AnyFrames = Iterable[Frame] | Iterable[NDArray[np.uint8]]
 
+CENSUS = 48
+"""Number of a shot's stored maps that stand for all, so that a long one takes no longer to judge."""
+
 
 def read_images(frames: AnyFrames, results: Results, positions: range) -> Iterator[NDArray[np.uint8]]:
     """Return the RGB images of some positions of the results, without reading those before if the frames can seek."""

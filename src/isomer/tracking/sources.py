@@ -18,14 +18,13 @@ from isomer.results import Results
 from isomer.tracking.geometry import box_around, coverage, draw_box, overlap, spread_points, subtract
 from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
+from isomer.tracking.shots import CENSUS
 from isomer.tracking.things import CENTER, FURNITURE, UNKNOWN, Sighting, Thing, is_same_box, kind_of
 from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals
 
 Detect = Callable[[NDArray[np.uint8]], list[Detection]]
 Salience = Callable[[NDArray[np.uint8]], Probability]
-
-_CENSUS = 48  # frames of a shot in which the areas of the objects are counted
 
 
 def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
@@ -36,7 +35,7 @@ def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
 
 def find_main_ids(results: Results, shot: range) -> list[int]:
     """Return the IDs of the stream's main objects in a shot, the largest first; not small ones that come and go."""
-    positions = sample_positions(shot, len(shot), _CENSUS)
+    positions = sample_positions(shot, len(shot), CENSUS)
     areas = np.array([np.bincount(results.labels[n][_read_main_mask(results, n)], minlength=256) for n in positions])
     areas[:, 0] = 0
     total, is_steady = areas.sum(0), (areas > 0).mean(0) >= RULES.certainty
