@@ -10,10 +10,11 @@ class ChoiceRules:
     """Areas and overlaps are fractions."""
 
     # Terms of a whole's score beside SAM 2's estimate of its IoU, fitted on the wider set: logarithm of its area,
-    # stability, and its IoU with what its points propose
+    # stability, its IoU with what its points propose, and the part of its outline that borders on other things
     size_weight: float = 0.75
     stability_weight: float = 1.8
     vote_weight: float = 1.7
+    contact_weight: float = 0.6
     # IoU from which on two masks show the same thing
     same_mask: float = 0.85
     # score below the best one's down to which a click may mean another whole

@@ -13,7 +13,7 @@ import numpy as np
 
 from isomer.masks import Logits, Mask, iou
 from isomer.tracking.close_up import Candidate, CloseUp
-from isomer.tracking.geometry import box_around, cell_at, spread_points
+from isomer.tracking.geometry import box_around, cell_at, contact, spread_points, subtract
 from isomer.tracking.prompt import Point
 from isomer.tracking.rules import RULES
 
@@ -44,7 +44,7 @@ class Proposals:
     def __init__(self, close_up: CloseUp, area: Mask, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> None:
         self._close_up = close_up
         self._step = max(round(np.count_nonzero(area) ** 0.5 / _SIDE), 1)
-        box = box_around(area)
+        self._area, box = area[:: self._step, :: self._step], box_around(area)
         answers = {point: close_up.decode([point]) for point in spread_points(area, _POINTS)}
         self.candidates = close_up.decode(box=box)
         if add:
@@ -70,7 +70,7 @@ class Proposals:
         return wholes
 
     def _rate(self, candidate: Candidate) -> Whole:
-        """A whole is large and certain, and its own points propose it."""
+        """A whole is large and certain, borders little on the rest of the area, and its own points propose it."""
         mask = self._shrink(candidate) > 0
         votes = [max(iou(mask, v) for v in vote) for cell, vote in self._votes.items() if candidate.logits[cell] > 0]
         score = (
@@ -78,6 +78,7 @@ class Proposals:
             + RULES.size_weight * np.log1p(np.count_nonzero(mask))
             + RULES.stability_weight * candidate.stability
             + RULES.vote_weight * np.mean(votes or [0])
+            - RULES.contact_weight * contact(mask, subtract(self._area, mask))
         )
         return Whole(candidate, float(score))
 
