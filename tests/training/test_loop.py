@@ -420,6 +420,7 @@ def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_pat
     result = subprocess.run(command, env=environment, capture_output=True, text=True)
     assert result.returncode == 0, result.stderr
     assert result.stderr.count("isomer segment --model") == 1
+    assert "isomer: warning" not in result.stderr
     shared, single = read_scalars(tmp_path / "run"), read_scalars(single_config.output)
     assert shared.keys() == single.keys() == {1, 2, 3, 4}
     for step, value in single.items():

@@ -4,7 +4,21 @@ from __future__ import annotations
 
 import torch.distributed as dist
 from torch import Tensor, nn
-from torch.distributed.nn.functional import all_reduce
+from torch.autograd import Function
+
+
+class _Sum(Function):
+    """Sum over all processes, with its gradient; PyTorch's is deprecated, and its successor private."""
+
+    @staticmethod
+    def forward(_: object, values: Tensor) -> Tensor:
+        total = values.clone()
+        dist.all_reduce(total)
+        return total
+
+    @staticmethod
+    def backward(context: object, *gradients: Tensor) -> Tensor:
+        return _Sum.forward(context, *gradients)
 
 
 class SharedBatchNorm2d(nn.BatchNorm2d):
@@ -20,9 +34,9 @@ class SharedBatchNorm2d(nn.BatchNorm2d):
         assert self.num_batches_tracked is not None
         dtype, x = x.dtype, x.float()  # float16 with autocast, which is too coarse for the statistics
         processes = dist.get_world_size()
-        mean: Tensor = all_reduce(x.mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
+        mean: Tensor = _Sum.apply(x.mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
         centered = x - mean[:, None, None]
-        variance: Tensor = all_reduce(centered.square().mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
+        variance: Tensor = _Sum.apply(centered.square().mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
         count = processes * x.numel() / x.shape[1]
         self.running_mean.lerp_(mean.detach(), self.momentum)
         self.running_var.lerp_(variance.detach() * count / (count - 1), self.momentum)

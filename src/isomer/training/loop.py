@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
@@ -73,6 +74,7 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
     average = MovingAverage(network, config.optimizer.ema)
     if fabric.world_size > 1:
         share_batch_norm(network)
+        warnings.filterwarnings("ignore", "Grad strides do not match")  # of 1 x 1 kernels, where they mean nothing
     optimizer = build_optimizer(network, config.optimizer)
     model, fast_optimizer = fabric.setup(network, optimizer)
     model.mark_forward_method("forward_with_heat_maps")
