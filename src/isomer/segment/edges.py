@@ -212,8 +212,8 @@ def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
     y, x = np.nonzero(max_pool(cv2.dilate(is_soft, _NEIGHBORS), _BLOCK))
     result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
     if len(y):
-        means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
         luma, (black, white) = image.luma(image.size), image.luma_range
+        means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
         blocks = (sliding_window_view(pad(plane, _BLOCK, 1), (_BLOCK + 2,) * 2) for plane in (*grid[1:3], means))
         alpha, slope, smooth = (
             block[_BLOCK * y, _BLOCK * x].reshape(len(y), -1).astype(np.float32) @ _bilinear_weights(grid.cell)

@@ -92,7 +92,6 @@ class YUVImage(DecodedImage):
 
     def __init__(self, planes: Planes, coding: Coding) -> None:
         self.planes, self.coding, self.luma_range = planes, coding, coding.luma_range
-        self._last_luma: tuple[Size, Window | None, Image] | None = None  # the edges ask for it right after `resize`
 
     def compute(self) -> Image:
         """Return RGB as FFmpeg converts it."""
@@ -107,10 +106,7 @@ class YUVImage(DecodedImage):
 
     def luma(self, size: Size, window: Window | None = None) -> Image:
         """See `DecodedImage`."""
-        last = self._last_luma
-        if last is None or last[:2] != (size, window):
-            last = self._last_luma = size, window, _fit(self.planes[0][window or np.s_[:, :]], size)
-        return last[2]
+        return _fit(self.planes[0][window or np.s_[:, :]], size)
 
     def resize(self, size: Size, window: Window | None = None) -> Image:
         """See `DecodedImage`."""
