@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import pixel_grid
-from isomer.masks import Mask, Window
+from isomer.masks import Window
 
 CUES = 4
 """Number of channels that `compute_motion_cues` returns."""
@@ -25,13 +25,11 @@ _MIN_POINTS = 8
 _CONTEXT = 16  # pixels of the surroundings, beyond half the size of the object
 _TOLERANCE = 0.7  # pixels by which the flow of a point may differ from the motion that it supports
 _LEVELS_PER_PIXEL = 6  # a difference of the flow by one pixel counts like one of so many gray levels
-_MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
-_WHOLE: Window = slice(0, None), slice(0, None)
 _COMPRESS = np.rint(16 + 239 * np.arange(256) / (np.arange(256) + 16)).astype(np.uint8)  # small differences matter most
 
 
 def compute_motion_cues(
-    neighbors: Sequence[Correspondence], probability: NDArray[np.float32], window: Window = _WHOLE
+    neighbors: Sequence[Correspondence], probability: NDArray[np.float32], window: Window = (slice(0, None),) * 2
 ) -> NDArray[np.uint8]:
     """Return how much each pixel of a window deviates from two motions, uint8 [h, w, CUES]; 0 means unknown.
 
@@ -49,29 +47,18 @@ def compute_motion_cues(
     cues = []
     for margin, is_part in (max(width, height) // 2 + _CONTEXT, probability < 0.1), (0, probability > 0.6):
         rows, columns = np.s_[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin]
-        motions = ((link, _fit_motion(link, (rows, columns), is_part, is_wide=margin > 0)) for link in neighbors)
+        step = max(int(is_part[rows, columns].size ** 0.5) // _POINTS, 1)
+        points = np.s_[rows.start : rows.stop : step, columns.start : columns.stop : step]
+        motions = ((neighbor, _fit_motion(neighbor, points, is_part, is_wide=margin > 0)) for neighbor in neighbors)
         deviations = [_compare(neighbor, motion, window) for neighbor, motion in motions if motion is not None]
         cues.append(cv2.LUT(reduce(cv2.min, deviations), _COMPRESS) if deviations else unknown)
     return np.asarray(cv2.merge(cues), np.uint8)
 
 
-def find_own_motion(link: Correspondence) -> Mask:
-    """Return the pixels that move on their own, unlike the background, which moves with the camera; bool [h, w]."""
-    everything = np.ones(link.confidence.shape, bool)
-    camera = _fit_motion(link, _WHOLE, everything, is_wide=True)
-    if camera is None:
-        return ~everything
-    difference, speed = cv2.split(_compare(link, camera, _WHOLE))
-    speed = speed * (cv2.blur(difference, (9, 9)) > _MIN_DIFFERENCE)
-    return np.asarray(cv2.threshold(speed, 0, 1, cv2.THRESH_OTSU)[1], bool)  # flow spills over outlines
-
-
 def _fit_motion(
-    neighbor: Correspondence, window: Window, is_part: NDArray[np.bool_], is_wide: bool
+    neighbor: Correspondence, points: Window, is_part: NDArray[np.bool_], is_wide: bool
 ) -> cv2.typing.MatLike | None:
-    """Return the homography that most of a part in a window follows; if it is not wide, a similarity transform."""
-    step = max(int(is_part[window].size ** 0.5) // _POINTS, 1)
-    points = tuple(slice(side.start, side.stop, step) for side in window)
+    """Return the homography that most points of a part follow; of a part that is not wide, a similarity transform."""
     is_used = is_part[points] & (neighbor.confidence[points] > 0.5)
     if np.count_nonzero(is_used) < _MIN_POINTS:
         return None

@@ -8,7 +8,7 @@ from functools import cached_property, lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
+from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.cuts import is_blank
 from isomer.flow.dis import DISFlow
 from isomer.flow.interpolation import interpolate
@@ -72,11 +72,6 @@ class Shot:
             if block not in self._keys:
                 self._keys[block] = self._select_keys(block)
             yield from (key for key in self._keys[block][::direction] if (key - start) * direction > 0)
-
-    def link(self, position: int, other: int) -> Correspondence:
-        """Return the correspondence from a frame to another one nearby."""
-        match = KeyFrameMatcher(MAP_SIZE)
-        return match.link(*(match.gray(Frame(n, self.image(n), 0.0, "")) for n in (position, other)))
 
     def interpolate(
         self, start: int, start_map: Probability, end: int, end_map: Probability

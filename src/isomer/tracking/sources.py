@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.motion_cues import find_own_motion
+from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, iou
@@ -56,9 +56,8 @@ def list_stream_things(results: Results, positions: Sequence[int]) -> list[Thing
 def detect_in_frame(tracker: Tracker, position: int, detect: Detect, evidence: Results | Salience) -> list[Sighting]:
     """Return the detector's things in a frame; with salience in place of the stream's results, an unknown one too."""
     shot = tracker.shot
-    neighbor = _find_neighbor(shot, position)
-    image, moving = shot.image(position), find_own_motion(shot.link(position, neighbor))
-    difference = cv2.cvtColor(cv2.absdiff(image, shot.image(neighbor)), cv2.COLOR_RGB2GRAY)
+    image, other = shot.image(position), shot.image(_find_neighbor(shot, position))
+    moving, difference = find_own_motion(image, other), cv2.cvtColor(cv2.absdiff(image, other), cv2.COLOR_RGB2GRAY)
     detections: list[Detection] = []
     for detection in detect(image):
         if not any(_is_repetition(detection, earlier) for earlier in detections):

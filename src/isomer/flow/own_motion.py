@@ -1,0 +1,33 @@
+"""What moves on its own, unlike the background, which moves with the camera."""
+
+from __future__ import annotations
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.dis import DISFlow
+from isomer.flow.warp import pixel_grid
+from isomer.masks import Mask
+
+_SHORT_SIDE = 160  # of the flow, in pixels
+_GRID = 6  # pixels between the points of the camera's motion; with the few of `motion_cues`, scenery seems to move
+_FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
+_MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
+
+
+def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
+    """Return the pixels of an RGB image that move on their own toward a nearby frame, bool [h, w] of a small size."""
+    estimator = DISFlow(short_side=_SHORT_SIDE)
+    gray, other_gray = estimator.to_gray(image), estimator.to_gray(other)
+    source = pixel_grid(*gray.shape)
+    target = source + estimator.estimate_gray(gray, other_gray)
+    points = (values[::_GRID, ::_GRID].reshape(-1, 2) for values in (source, target))
+    camera = cv2.findHomography(next(points), next(points), cv2.LMEDS)[0]
+    if camera is None:
+        return np.zeros(gray.shape, bool)
+    expected = cv2.perspectiveTransform(source, camera)
+    speed = np.linalg.norm(target - expected, axis=2)
+    aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
+    speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
+    return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
