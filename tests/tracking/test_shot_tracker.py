@@ -176,3 +176,11 @@ def test_one_of_a_group_does_not_become_its_twin(color_sam, kind):
         session.add(Correction(0, **{kind: ((40 / 320, 0.5),)}))
         rest = [(mask[one].mean() < 0.2, mask[twin].all()) for mask in session.masks(1)]
     assert rest == [(True, True)] * 4
+
+
+def test_a_thing_is_erased_also_where_the_tracker_takes_it_for_the_absent_rest():
+    thing, rest = np.zeros((2, 40, 60), bool)
+    thing[5:25, 5:25] = rest[5:15, 40:50] = True
+    tracker = Mock(track=lambda *_: iter([TrackedFrame(1, thing.astype(np.float32))]))
+    (frame,) = track_erasure(tracker, Prompt(0, 1, mask=thing, effect=Effect.ERASE), lambda _: rest)
+    assert np.array_equal(frame.probability, thing)

@@ -20,14 +20,25 @@ from isomer.tracking.tracker import TrackedFrame, Tracker
 def track_erasure(tracker: Tracker, prompt: Prompt, read_mask: Callable[[int], Mask]) -> Iterator[TrackedFrame]:
     """Yield what to erase in all frames, given their masks; the prompt's frame has lost it already.
 
-    From a part, SAM 2 may go over to the whole. So what stays in that frame is tracked too, and stays in all.
+    From a part, SAM 2 may go over to the whole, so what stays in that frame is tracked too. Where that is absent, it
+    may go over to the erased thing in turn: of pixels that both claim, the one decides whose area has changed less.
     """
+    assert prompt.mask is not None
     rest = read_mask(prompt.position)
     kept = tracker.track([Prompt(prompt.position, 1, mask=rest)], read_mask)  # in the same order; none without a rest
     for frame in tracker.track([prompt], lambda _: np.zeros_like(rest)):
-        other = next(kept, None)
-        is_kept = resize_map(other.probability, *frame.probability.shape) >= 0.5 if other else False
-        yield frame._replace(probability=np.where(is_kept, 0, frame.probability))
+        if other := next(kept, None):
+            stays = resize_map(other.probability, *frame.probability.shape) >= 0.5
+            if _compare_areas(stays, rest) >= _compare_areas(frame.probability >= 0.5, prompt.mask):
+                yield frame._replace(probability=np.where(stays, 0, frame.probability))
+                continue
+        yield frame
+
+
+def _compare_areas(mask: Mask, other: Mask) -> float:
+    """Return the smaller of two masks' parts of their frames as a fraction of the larger."""
+    smaller, larger = sorted((mask.mean(), other.mean()))
+    return float(smaller / larger) if larger else 1
 
 
 def draw_tracked(
