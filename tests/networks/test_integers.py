@@ -50,6 +50,25 @@ def test_integers_agree_with_floating_point(run, backend: str) -> None:
         assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
 
 
+def test_transposed_weights_become_convolutions_too() -> None:
+    """ONNX stores those of layers on a plain list of tokens so, as in the memory attention."""
+    pytest.importorskip("openvino")
+    from isomer.runtime.integer_matrices import to_convolutions
+    from isomer.runtime.openvino_core import core, to_float
+
+    sam, path = Sam2(), NETWORKS["sam2"].locate("memory_attention.onnx")
+    features = sam.encode(IMAGE)
+    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    inputs = [features.coarse.astype(np.float32), cells[None], pointer[None], np.zeros(1, np.int64)]
+    converted = to_convolutions(core().read_model(path))
+    assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 6 * 4
+    expected, actual = (
+        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0]
+        for model in (to_float(core().read_model(path)), converted)
+    )
+    assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99
+
+
 def test_convolutions_compute_the_products_of_the_matrices() -> None:
     """Both forms are tested on any processor, whichever it runs."""
     pytest.importorskip("openvino")

@@ -1,11 +1,12 @@
 """Fast products of 8-bit matrices on processors without VNNI. This is own code for speed.
 
 There OpenVINO has no kernel for them, and falls back to a general one that is slower than floating point. It does have
-one for convolutions of 1 x 1 pixels, which compute the same: with these DINOv2 takes half the time.
+one for convolutions of 1 x 1 pixels, which compute the same: with these DINOv2 and SAM 2 take half the time.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import cache
 
 import numpy as np
@@ -14,6 +15,7 @@ from numpy.typing import NDArray
 from isomer.runtime.openvino_core import core, ov, skip_rounding
 
 _DEQUANTIZATION = ("Convert", "Multiply", "Reshape", "Subtract")
+_REARRANGEMENT = ("Concat", "Transpose", "Unsqueeze")
 _PER_CHANNEL = -1, 1, 1, 1
 
 
@@ -26,35 +28,39 @@ def to_convolutions(model: ov.Model) -> ov.Model:
     """Replace products of rounded tokens with 8-bit weights by convolutions; others compute in floating point."""
     for node in model.get_ordered_ops():
         if node.get_type_name() == "MatMul":
-            rounding, weights = map(_find_source, node.input_values())
-            if rounding.get_type_name() == "FakeQuantize" and (scales := _find_scales(node, weights)) is not None:
-                _replace_product(node, rounding, weights, scales)
+            rounding = _find_source(node.input_value(0))
+            if rounding.get_type_name() == "FakeQuantize" and (weights := _read_weights(node)):
+                _replace_product(node, rounding, *weights)
     for node in model.get_ordered_ops():
         if node.get_type_name() == "MatMul":
-            for source in map(_find_source, node.input_values()):
-                if source.get_type_name() == "FakeQuantize":
-                    skip_rounding(source)
+            for rounding in _find_roundings(node):
+                skip_rounding(rounding)
     model.validate_nodes_and_infer_types()
     return model
 
 
-def _find_scales(product: ov.Node, weights: ov.Node) -> NDArray[np.float32] | None:
-    """Return the scale of each column of a product's weights; None unless these are an 8-bit matrix with such."""
-    scaled = product.input_value(1).get_node()
+def _read_weights(product: ov.Node) -> tuple[NDArray[np.int8], NDArray[np.float32]] | None:
+    """Return a product's 8-bit weights, [outputs, inputs], and the scale of each output; None if it has no such."""
+    scaled, weights = product.input_value(1).get_node(), _find_source(product.input_value(1))
     if weights.get_type_name() != "Constant" or weights.data.dtype != np.int8 or weights.data.ndim != 2:
         return None
     if scaled.get_type_name() != "Multiply" or (shape := scaled.input_value(1).get_partial_shape()).is_dynamic:
         return None
-    is_by_column = list(shape.to_shape())[-1:] == [weights.data.shape[1]]
-    return np.asarray(_find_source(scaled.input_value(1)).data, np.float32) if is_by_column else None
+    scales = np.asarray(_find_source(scaled.input_value(1)).data, np.float32).reshape(list(shape.to_shape()))
+    matrix, scales = weights.data, np.atleast_2d(scales)
+    if not product.get_attributes()["transpose_b"]:
+        matrix, scales = matrix.T, scales.T
+    return (matrix, scales) if scales.shape == (len(matrix), 1) else None
 
 
-def _replace_product(product: ov.Node, rounding: ov.Node, weights: ov.Node, scales: NDArray[np.float32]) -> None:
-    ops, (inputs, outputs) = ov.opset13, weights.data.shape
+def _replace_product(
+    product: ov.Node, rounding: ov.Node, weights: NDArray[np.int8], scales: NDArray[np.float32]
+) -> None:
+    ops, (outputs, inputs) = ov.opset13, weights.shape
     tokens = rounding.input_value(0)
     low, high = (np.float32(rounding.input_value(index).get_node().data.item()) for index in (1, 2))
     pixels = ops.transpose(ops.reshape(tokens, [1, 1, -1, inputs], False), [0, 3, 1, 2])
-    kernel = ops.convert(ops.constant(weights.data.T.reshape(outputs, inputs, 1, 1).copy()), "f32")
+    kernel = ops.convert(ops.constant(weights.reshape(outputs, inputs, 1, 1).copy()), "f32")
     kernel = ops.multiply(kernel, ops.constant(scales.reshape(_PER_CHANNEL).copy()))
     result = ops.convolution(
         ops.fake_quantize(pixels, low, high, low, high, 256), kernel, [1, 1], [0, 0], [0, 0], [1, 1]
@@ -79,6 +85,15 @@ def _find_source(value: ov.Output) -> ov.Node:
     while node.get_type_name() in _DEQUANTIZATION:
         node = node.input_value(0).get_node()
     return node
+
+
+def _find_roundings(node: ov.Node) -> Iterator[ov.Node]:
+    """Yield the nodes that round the inputs of another one."""
+    for source in map(_find_source, node.input_values()):
+        if source.get_type_name() == "FakeQuantize":
+            yield source
+        elif source.get_type_name() in _REARRANGEMENT:
+            yield from _find_roundings(source)
 
 
 def _find_user(node: ov.Node, kind: str) -> ov.Node | None:
