@@ -39,6 +39,11 @@ def iou(one: Mask, other: Mask) -> float:
     return int(np.count_nonzero(one & other)) / max(int(np.count_nonzero(one | other)), 1)
 
 
+def find_outline(mask: Mask) -> NDArray[np.uint8]:
+    """Return 1 at the pixels on both sides of a mask's outline, else 0."""
+    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)), np.uint8)
+
+
 def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
     count, labels = cv2.connectedComponents(mask.view(np.uint8))

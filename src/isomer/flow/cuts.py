@@ -70,7 +70,8 @@ def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _A
 
 def is_blank(image: DecodedImage | NDArray[np.uint8]) -> bool:
     """Whether an RGB image [H, W, 3] is one flat color, such as a black leader or the end of a fade."""
-    return _is_flat(_shrink(as_decoded(image)))
+    image = as_decoded(image)
+    return _is_flat(_shrink(image, 8)) and _is_flat(_shrink(image))  # the first decides most frames in little time
 
 
 def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
@@ -92,8 +93,8 @@ def _is_flat(thumbnail: NDArray[np.uint8]) -> bool:
     return all(np.ptp(channel) <= _BLANK_RANGE for channel in cv2.split(thumbnail))
 
 
-def _shrink(image: DecodedImage) -> NDArray[np.uint8]:
-    return halve(image.sample((192, 192)))
+def _shrink(image: DecodedImage, side: int = 96) -> NDArray[np.uint8]:
+    return halve(image.sample((2 * side, 2 * side)))
 
 
 def _create_thumbnail(image: DecodedImage) -> _Thumbnail:

@@ -160,7 +160,7 @@ def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
 
 def tracking_size(frame: Frame) -> tuple[int, int]:
     """Return the (height, width) of the label maps on which the objects of a frame are tracked."""
-    height, width = frame.image.shape[:2]
+    width, height = frame.size
     scale = min(_SHORT_SIDE / min(height, width), 1)
     return max(1, round(height * scale)), max(1, round(width * scale))
 

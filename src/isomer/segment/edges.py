@@ -15,12 +15,11 @@ from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
-from numpy.lib.stride_tricks import sliding_window_view
 from numpy.typing import NDArray
 
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
-from isomer.masks import Window
+from isomer.masks import Window, find_outline
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
@@ -132,7 +131,7 @@ class EdgeRefiner:
         cv2.insertChannel(padded, inputs, 3)
         inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
         outline = np.zeros_like(padded)
-        outline[inner] = _find_outline(rough > 127)
+        outline[inner] = find_outline(rough > 127)
         at_rest = [tile for tile in memory.tiles.get(cell, ()) if tile.is_at_rest(inputs)]
         for tile in at_rest:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
@@ -167,15 +166,11 @@ def _create_batch() -> Inputs:
     return {name: np.zeros((_BATCH, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
 
 
-def _find_outline(mask: NDArray[np.bool_]) -> Image:
-    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, _NEIGHBORS), np.uint8)
-
-
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
     """Return alpha as the map has it around outlines that go from 0 to 255 at once, which only users draw."""
     is_drawn = (cv2.morphologyEx(values, cv2.MORPH_GRADIENT, _NEIGHBORS[:2, :2]) == 255).view(np.uint8)
     length = np.count_nonzero(is_drawn)
-    if not length or length < _MIN_DRAWN * np.count_nonzero(_find_outline(values > 127)):
+    if not length or length < _MIN_DRAWN * np.count_nonzero(find_outline(values > 127)):
         return alpha
     distances = cv2.distanceTransform(1 - is_drawn, cv2.DIST_C, 3) * (len(alpha) / len(values))
     is_near = cv2.resize(
@@ -203,21 +198,20 @@ def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
     (width, height), (rows, columns), side = image.size, grid.alpha.shape, _BLOCK * grid.cell
     down, across = -(-height // side), -(-width // side)  # blocks
 
-    def pad(values: NDArray[Any], scale: int, margin: int = 0) -> NDArray[Any]:
-        bottom, right = down * scale - values.shape[0] + margin, across * scale - values.shape[1] + margin
-        return cv2.copyMakeBorder(values, margin, bottom, margin, right, cv2.BORDER_REPLICATE)
+    def pad(values: NDArray[Any], scale: int) -> NDArray[Any]:
+        bottom, right = down * scale - values.shape[0], across * scale - values.shape[1]
+        return cv2.copyMakeBorder(values, 0, bottom, 0, right, cv2.BORDER_REPLICATE)
 
     mask = pad((grid.alpha > 0.5) * np.uint8(255), _BLOCK)
-    is_soft = pad((np.abs(grid.alpha - 0.5) < 0.5 - _HAZE).view(np.uint8), _BLOCK) | _find_outline(mask > 0)
+    is_soft = pad(cv2.inRange(grid.alpha, (_HAZE,), (1 - _HAZE,)), _BLOCK) | find_outline(mask > 0)
     y, x = np.nonzero(max_pool(cv2.dilate(is_soft, _NEIGHBORS), _BLOCK))
     result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
     if len(y):
         luma, (black, white) = image.luma(image.size), image.luma_range
         means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
-        blocks = (sliding_window_view(pad(plane, _BLOCK, 1), (_BLOCK + 2,) * 2) for plane in (*grid[1:3], means))
+        cells = (columns * _list_cells(y, rows)[..., None] + _list_cells(x, columns)[:, None]).reshape(len(y), -1)
         alpha, slope, smooth = (
-            block[_BLOCK * y, _BLOCK * x].reshape(len(y), -1).astype(np.float32) @ _bilinear_weights(grid.cell)
-            for block in blocks
+            plane.take(cells).astype(np.float32) @ _bilinear_weights(grid.cell) for plane in (*grid[1:3], means)
         )
         slope *= pad(luma, side).reshape(down, side, across, side)[y, :, x].reshape(len(y), -1) - smooth
         scale = 255 / (1 - 2 * _HAZE)
@@ -226,6 +220,11 @@ def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
         )
         result.reshape(down, side, across, side)[y, :, x] = soft.reshape(-1, side, side)
     return np.ascontiguousarray(result[:height, :width], np.uint8)
+
+
+def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
+    """Return the rows, or the columns, of the cells in and around blocks, of a grid that has `count`."""
+    return np.asarray((_BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)).clip(0, count - 1), np.intp)
 
 
 @lru_cache

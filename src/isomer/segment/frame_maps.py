@@ -12,7 +12,7 @@ from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence, IntermediateFrame
 from isomer.flow.interpolation import interpolate_frame
 from isomer.flow.warp import resize_map
-from isomer.masks import Probability
+from isomer.masks import Probability, find_outline
 from isomer.media import Frame
 from isomer.objects.detail import DetailRefiner, KnownMap
 from isomer.segment import memory
@@ -20,8 +20,6 @@ from isomer.segment.key_frames import FrameMaps, KeyFrame
 from isomer.segment.main_object import keep_main_object
 from isomer.spool import probability_to_uint8
 from isomer.timing import timed
-
-_NEIGHBORS = np.ones((3, 3), np.uint8)
 
 
 class _KeyMap(NamedTuple):
@@ -93,7 +91,7 @@ def _doubt_on_outline(first: _KeyMap, last: _KeyMap, between: IntermediateFrame)
     """Return the mean of 1 minus the confidence of the flow to the better key frame; 0 without an outline."""
     nearer = (first, between.to_before) if between.position < 0.5 else (last, between.to_after)
     probability = memory.carry(nearer[0].detailed, nearer[1])
-    outline = cv2.morphologyEx((probability >= 0.5).view(np.uint8), cv2.MORPH_GRADIENT, _NEIGHBORS)
+    outline = find_outline(probability >= 0.5)
     return cv2.mean(1 - np.maximum(between.to_before.confidence, between.to_after.confidence), outline)[0]
 
 

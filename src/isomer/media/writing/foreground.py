@@ -135,7 +135,8 @@ def _normalize(sums: cv2.typing.MatLike) -> Values:
 
 def _take(tiles: Tiles, plane: NDArray[Any]) -> Values:
     """Return the pixels of tiles with their channels first."""
-    return np.array(cv2.split(tiles.take(plane)), np.float32)
+    pixels = tiles.take(plane)
+    return np.array(pixels[None] if plane.ndim == 2 else cv2.split(pixels), np.float32)
 
 
 def _put(tiles: Tiles, plane: NDArray[Any], values: Values) -> None:
