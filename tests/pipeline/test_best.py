@@ -1,5 +1,6 @@
 """With `best`, SAM 2 corrects what the network gets wrong in some frames."""
 
+import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
@@ -47,6 +48,19 @@ def test_a_key_frame_that_the_tracker_skips_is_mended_too(color_sam):
     frames, truths = zip(*render_boxes([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 9), strict=True)
     results = Segmenter(passes=3, key_interval=2, smoothing=0, backend=backend)([frame.image for frame in frames])
     assert min(iou(result.mask(), truth > 0) for result, truth in zip(results, truths, strict=True)) > 0.9
+
+
+def test_the_outline_stays_soft_where_the_network_is_unsure(color_sam):
+    class Backend(ColorBackend):
+        def start(self, frames, flows):
+            maps = super().start(frames, flows)()
+            return lambda: np.stack([cv2.blur(values, (1, 25)) for values in maps])
+
+    images = [frame.image for frame, _ in render_boxes([MovingBox(RED, (120, 100), lambda n: (60 + n, 40))], 3)]
+    segmenters = (Segmenter(passes=n, edges="map", detail=0, appearance=0, backend=Backend()) for n in (1, 3))
+    streamed, best = (next(segmenter(images)).probability for segmenter in segmenters)
+    assert best[36, 120] == pytest.approx(streamed[36, 120] / 2, abs=0.02)
+    assert best[36, 120] > 0.1 > best[90, 56]  # above the box, and as far to its left
 
 
 def test_nothing_is_drawn_in_a_video_without_an_object():

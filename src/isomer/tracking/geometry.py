@@ -63,12 +63,17 @@ def coverage(mask: Mask, of: Mask) -> float:
     return int(np.count_nonzero(mask & of)) / max(int(np.count_nonzero(of)), 1)
 
 
+def measure_fringe(mask: Mask) -> float:
+    """Return the distance in pixels up to which another outline is that of the same thing."""
+    return float(max(_FRINGE * np.count_nonzero(mask) ** 0.5, 2))
+
+
 def subtract(mask: Mask, other: Mask) -> Mask:
     """Return a mask without another one, and without the fringe that remains where two outlines differ slightly."""
     rest = mask & ~other
     if not (rest.any() and (mask & other).any()):
         return rest
-    width = max(_FRINGE * np.count_nonzero(other) ** 0.5, 2)
+    width = measure_fringe(other)
     core = rest & (distance_to(other) > width)
     return np.asarray(rest & (distance_to(core) <= width + 1) if core.any() else core, bool)
 
