@@ -92,13 +92,13 @@ def _choose_in_shot(things: Sequence[Thing], named: Sequence[Thing], wish: Wish)
 
 
 def select_main(things: Sequence[Thing]) -> list[Thing]:
-    """Return the most important thing, its peers, what belongs to these, and what else the stream has found."""
+    """Return the most important thing, its peers, what these ride or show, and what else the stream has found."""
     candidates = [thing for thing in things if thing.is_supported or kind_of(thing.name) in LIVING]
     candidates = candidates or [thing for thing in things if thing.is_certain]  # such as a train that fills the frame
     detected = [thing for thing in candidates if thing.is_detected and (thing.is_certain or not thing.has_stream)]
     if all(thing.has_stream and not thing.is_supported for thing in detected):  # then the stream knows better
         detected = []
-    main = _add_companions(detected[0], [t for t in detected[1:] if t.is_certain or not t.name]) if detected else []
+    main = _add_companions(detected[0], detected[1:]) if detected else []
     streamed = [thing for thing in things if thing.object_id and thing not in main]
     # Of one that the detector's things are parts of, the rest stays where it is large and certain.
     return main + [thing for thing in streamed if not any(_is_part(part, thing) for part in main)]
@@ -106,8 +106,9 @@ def select_main(things: Sequence[Thing]) -> list[Thing]:
 
 def _add_companions(first: Thing, others: Sequence[Thing]) -> list[Thing]:
     others = [thing for thing in others if not _is_picture(thing, first)]
-    main = [first, *(thing for thing in others if thing.name and _is_peer(thing, first))]
-    return main + [thing for thing in others if thing not in main and any(_belong_together(thing, to) for to in main)]
+    main = [first, *(thing for thing in others if thing.is_certain and _is_peer(thing, first))]
+    rest = (thing for thing in others if thing not in main)
+    return main + [thing for thing in rest if _is_shown(thing, first) or any(_ride_together(thing, to) for to in main)]
 
 
 def _is_peer(thing: Thing, first: Thing) -> bool:
@@ -128,17 +129,23 @@ def _is_picture(thing: Thing, first: Thing) -> bool:
     return kind_of(thing.name) in LIVING and thing.change < min(RULES.still, first.change / 2)
 
 
-def _belong_together(thing: Thing, other: Thing) -> bool:
-    """Whether one is a person, and the other what this person rides, or shows to the camera."""
-    person, item = (thing, other) if thing.name == "person" else (other, thing)
-    pairs = item.pair_boxes(person)
-    if person.name != "person" or item.name == "person" or 2 * len(pairs) < len(other.sightings):
+def _is_shown(thing: Thing, first: Thing) -> bool:
+    """Whether a thing stands out in the middle beside the most important one, as a product or a backpack does."""
+    if kind_of(thing.name) in ("person", "vehicle", *FURNITURE) or not _accompanies(thing, first):
         return False
-    if item.name in _RIDDEN:
-        return bool(np.mean([_is_ridden(box, body) for box, body in pairs]) >= 0.5)
-    is_held = item is thing and any(overlap(box, body) for box, body in pairs) and item.name not in FURNITURE
-    is_shown = person.is_cut_off and item.is_central and item.is_supported
-    return is_held and is_shown and item.weight > RULES.bystander * person.weight
+    return thing.is_central and thing.is_supported and thing.weight > RULES.bystander * first.weight
+
+
+def _ride_together(thing: Thing, other: Thing) -> bool:
+    """Whether one is a person, and the other what this person rides."""
+    person, item = (thing, other) if thing.name == "person" else (other, thing)
+    if person.name != "person" or item.name not in _RIDDEN or not (thing.is_certain and _accompanies(thing, other)):
+        return False
+    return bool(np.mean([_is_ridden(box, body) for box, body in item.pair_boxes(person)]) >= 0.5)
+
+
+def _accompanies(thing: Thing, other: Thing) -> bool:
+    return 2 * len(thing.pair_boxes(other)) >= len(other.sightings)
 
 
 def _is_ridden(box: Box, body: Box) -> bool:
