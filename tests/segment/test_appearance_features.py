@@ -32,4 +32,4 @@ def test_logits_change_only_uncertain_pixels() -> None:
 def test_logits_make_no_object_of_an_empty_map() -> None:
     logits = np.full((1, 2), 10, np.float32)
     assert add_logits(np.array([[0.01, 0.02]], np.float32), logits).max() < 0.1
-    assert add_logits(np.array([[0.01, 0.4]], np.float32), logits).min() > 0.9
+    assert add_logits(np.array([[0.01, 0.4]], np.float32), logits).min() > 0.5

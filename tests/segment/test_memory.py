@@ -85,7 +85,7 @@ def test_the_two_slow_networks_run_side_by_side() -> None:
 
     def compute(*_: object) -> np.ndarray:
         meeting.wait()
-        return np.full((2, 2), np.log(3), np.float32)
+        return np.full((2, 2), np.log(9), np.float32)
 
     with ThreadPoolExecutor(1) as executor:
         assert Memory(compute, 48, executor).update(NetworkInput(blank, blank), predict, None, 1) == pytest.approx(0.75)

@@ -16,8 +16,9 @@ from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
 from isomer.tracking.clicks import ClickReader
-from isomer.tracking.close_up import Candidate
+from isomer.tracking.close_up import Candidate, place_window
 from isomer.tracking.drawing import track_erasure
+from isomer.tracking.geometry import draw_box
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.tracker import Reference, TrackedFrame, Tracker, _Trail
@@ -32,7 +33,7 @@ def test_a_calm_shot_has_fewer_key_frames_than_a_fast_one():
     shot, _ = open_shot(0, 27)
     assert shot.key_positions == [100, 112, 124, 126]
     assert list(shot.keys_from(125, -1)) == [124, 112, 100]
-    assert open_shot(3, 27)[0].key_positions == [100, 106, 112, 118, 124, 126]
+    assert open_shot(3, 27)[0].key_positions == [100, 109, 118, 124, 126]  # 8 % of the diagonal are 29 pixels
     assert len(open_shot(8, 27)[0].key_positions) > 9
 
 
@@ -52,6 +53,28 @@ def test_the_box_of_a_portrait_gives_the_person_and_not_an_undecided_wall():
     with patch.object(Tracker, "close_up", return_value=close_up):
         logits = Tracker(Mock(), shot).segment(Prompt(0, 1, box=(0, 0, 1, 1)))
     assert np.array_equal(logits > 0, person > 0)
+
+
+@pytest.mark.parametrize("thing", [np.s_[5:, 20:60], np.s_[10:50, 15:65], np.s_[:, :]])
+@pytest.mark.parametrize("takes_wall", [False, True])
+def test_a_box_gives_its_thing_also_if_sam_takes_the_plain_wall_around_it(thing, takes_wall):
+    truth = np.zeros((60, 80), bool)
+    truth[thing] = True
+    answer = Candidate(np.where(~truth if takes_wall and not truth.all() else truth, 8, -8).astype(np.float32), 0.9)
+    shot = Shot(lambda positions: [np.zeros((60, 80, 3), np.uint8)], range(1))
+    with patch.object(Tracker, "close_up", return_value=Mock(decode=lambda *_: [answer])):
+        assert np.array_equal(Tracker(Mock(), shot).segment(Prompt(0, 1, box=(0, 0, 1, 1))) > 0, truth)
+
+
+@pytest.mark.parametrize("side", [1, 4, 30])
+def test_a_close_up_shows_all_of_its_mask_and_stays_in_the_frame(side):
+    for start in range(250 - side + 1):
+        mask = np.zeros((250, 250), bool)
+        mask[start : start + side, start : start + side] = True
+        x, y, width, height = window = place_window(mask)
+        assert draw_box(window, mask.shape)[mask].all()
+        assert 0 <= x < x + width <= 1
+        assert 0 <= y < y + height <= 1
 
 
 @pytest.mark.parametrize("is_small_part_found", [True, False])

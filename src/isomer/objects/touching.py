@@ -17,8 +17,6 @@ from isomer.objects.color_histogram import COLOR_COUNT, ColorIndices, normalize_
 MIN_VISIBLE = 0.25
 """Fraction of an object that must be visible to find it by its pixels; otherwise it is assumed to move on."""
 
-_COLOR_WEIGHT = 2.0
-"""Weight of the colors at a pixel; the last silhouette, the warped labels and a pixel of motion have 1 each."""
 _MAX_MOTION = 4.0
 """Difference between the flow and the motion of an object, in pixels per frame, above which it counts the same."""
 _MIN_FREQUENCY = 1e-3  # smallest frequency of a color: parts of an object may not have been visible yet
@@ -92,7 +90,7 @@ def divide_region(
     for object_id, state in touching.items():
         color = np.log(normalize_counts(state.color_counts) + _MIN_FREQUENCY)[colors]
         difference = np.linalg.norm(flow + state.motion.astype(np.float32), axis=-1)
-        appearance = _COLOR_WEIGHT * color - np.minimum(difference, _MAX_MOTION)
+        appearance = color - np.minimum(difference, _MAX_MOTION)
         location = (nearest == object_id).astype(np.float32) + (warped == object_id)
         evidence.append(cv2.blur(np.where(inside, appearance, 0), _SMOOTHING) / pixel_count + location)
     return np.asarray(np.array(list(touching), np.uint8)[np.argmax(evidence, axis=0)], np.uint8)

@@ -19,9 +19,6 @@ from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import load_network
 from isomer.timing import timed
 
-_TRACE = 0.3  # probability in a map from which on the opinion has full weight
-
-
 AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Logits]
 """Function from an RGB image and its flow image, both uint8 [H, W, 3], to logits of the main object, of any size."""
 
@@ -58,4 +55,4 @@ def add_logits(probability: Probability, logits: Logits) -> Probability:
     enlarged = cv2.resize(logits, (width, height), interpolation=cv2.INTER_LINEAR)
     margin = np.float32(0.01)  # limits the network's own logits to 4.6
     own = np.log((probability + margin) / (1 + margin - probability))
-    return np.asarray(1 / (1 + np.exp(-own - min(probability.max() / _TRACE, 1) * enlarged)), np.float32)
+    return np.asarray(1 / (1 + np.exp(-own - probability.max() * enlarged)), np.float32)

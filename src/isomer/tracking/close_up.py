@@ -20,7 +20,6 @@ CERTAIN = np.float32(10)
 WHOLE_FRAME: Box = (0.0, 0.0, 1.0, 1.0)
 _CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT
 _MARGIN = 0.2  # space around the object, as a fraction of its longer side
-_MIN_SIDE = 0.35  # of a close-up, as a fraction of the frame's shorter side
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
@@ -56,10 +55,13 @@ def place_window(around: Mask) -> Box:
         return WHOLE_FRAME
     size = np.array(around.shape[::-1])
     corner, sides = np.reshape(box_around(around), (2, 2)) * size
-    wider = np.clip(sides + 2 * _MARGIN * sides.max(), _MIN_SIDE * size.min(), size)
+    wider = np.minimum(sides + 2 * _MARGIN * sides.max(), size)
     start = np.clip(corner + (sides - wider) / 2, 0, size - wider)
     first, last = np.floor(_GRID * start / size + 0.25), np.ceil(_GRID * (start + wider) / size - 0.25)
-    x, y, width, height = (np.r_[first, np.maximum(last - first, 1)] / _GRID).tolist()
+    # The margin of a tiny mask is less than what the rounding takes.
+    first = np.minimum(first, np.floor(_GRID * corner / size))
+    last = np.maximum(last, np.ceil(_GRID * (corner + sides - 0.5) / size))
+    x, y, width, height = (np.r_[first, last - first] / _GRID).tolist()
     return WHOLE_FRAME if width * height > 0.7 else (x, y, width, height)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import merge
-from itertools import groupby
+from itertools import groupby, islice
 from typing import NamedTuple
 
 import numpy as np
@@ -16,11 +16,10 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, to_probability, touched_regions
 from isomer.networks.sam2 import Memory, Sam2
 from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window, prefer_large
-from isomer.tracking.geometry import box_around, cell_at, draw_box, draw_points
+from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points
 from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
-_NEAREST = 3  # number of references with which a frame is compared
 _MIN_AGREEMENT = 0.5  # IoU with the masks of other frames below which SAM 2 has lost an object
 _SHARPNESS = np.float32(2)  # factor of the logits: soft outlines flicker more
 
@@ -77,11 +76,12 @@ class Tracker:
         close_up = self.close_up(prompt.position, inside)
         if prompt.box:
             candidates = close_up.decode(prompt.add, prompt.remove, prompt.box)
-            if not prompt.add:  # without a point, SAM 2 may take the background for the content of a box
+            if not prompt.add:  # without a point, SAM 2 may be undecided about the content of a box
                 x, y, width, height = prompt.box
                 candidates += close_up.decode([(x + width / 2, y + height / 2)], prompt.remove, prompt.box)
             best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
-            return np.where(inside, best.logits, -CERTAIN)
+            is_inverse = not prompt.add and _is_backdrop(best.mask, inside)
+            return np.where(inside, -best.logits if is_inverse else best.logits, -CERTAIN)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
 
     def track(
@@ -138,8 +138,8 @@ class Tracker:
     def _create_references(self, prompts: Sequence[Prompt]) -> dict[int, Reference]:
         """Return the references by position.
 
-        A rough map gives one only if SAM 2 finds from it what most other rough maps show. So neither a frame with a
-        piece of the object does, nor one with a passer-by.
+        A rough map gives one only if SAM 2 finds from it what half of the other rough maps show. So neither a frame
+        with a piece of the object does, nor one with a passer-by.
         """
         references, roughs = {}, {}
         for prompt in prompts:
@@ -151,13 +151,13 @@ class Tracker:
                 if prompt.rough is not None:
                     roughs[prompt.position] = close_up, around
 
-        def agreement(position: int) -> float:
-            memories = [references[position].memory]
+        def is_confirmed(position: int) -> bool:
+            memories, needed = [references[position].memory], len(roughs) // 2
             found = ((close_up.find(memories), mask) for n, (close_up, mask) in roughs.items() if n != position)
-            return float(np.median([iou(result.logits > 0, mask) if result else 0 for result, mask in found] or [1]))
+            votes = (1 for result, mask in found if result and iou(result.logits > 0, mask) >= _MIN_AGREEMENT)
+            return sum(islice(votes, needed)) == needed
 
-        wrong = {position for position in roughs if agreement(position) < _MIN_AGREEMENT}
-        return {position: reference for position, reference in references.items() if position not in wrong}
+        return {n: reference for n, reference in references.items() if n not in roughs or is_confirmed(n)}
 
 
 class _Trail:
@@ -190,8 +190,8 @@ class _Trail:
 
     def _find(self, position: int, rough: Mask) -> Logits:
         # A frame's own memory would repeat its errors.
-        others = sorted(self._references.keys() - {position}, key=lambda other: (abs(other - position), other))
-        memories = [self._references[other].memory for other in others[:_NEAREST] or self._references]
+        nearest = min(self._references, key=lambda other: (other == position, abs(other - position), other))
+        memories = [self._references[nearest].memory]
         around = rough if self._mask is None else touched_regions(rough, self._mask) | self._mask
         close_up = self._tracker.close_up(position, around)
         proposal = close_up.find(memories, self._memory)
@@ -210,6 +210,12 @@ def _rate_in_box(candidate: Candidate, box: Mask) -> float:
     """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
     fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
     return candidate.quality + 2 * fit + 2 * candidate.stability
+
+
+def _is_backdrop(mask: Mask, box: Mask) -> bool:
+    """Whether a mask has the rim of a box but not its middle: a plain wall fills a loose box better than a portrait."""
+    depth = depth_in(box)
+    return coverage(mask, box & (depth < 2)) > 0.5 > coverage(mask, depth > depth.max() / 2)
 
 
 def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:
