@@ -49,6 +49,7 @@ def streamed(object_id, box):
         ([*HANDS, ("bottle", (0.3, 0.2, 0.4, 0.5), 0)], ["bottle", "person", "person"]),
         ([("person", CENTER, 1), ("backpack", (0.35, 0.3, 0.1, 0.2), 1)], ["backpack", "person"]),
         ([("person", CENTER, 1), ("", (0.55, 0.45, 0.25, 0.35), 1)], ["", "person"]),  # a stroller
+        ([("person", CENTER, 1), ("", (0.1, 0.2, 0.8, 0.5), 0.2)], ["person"]),  # a mural
         ([("person", CENTER, 1), ("car", (0.3, 0.3, 0.4, 0.2), 1)], ["person"]),
         ([("person", CENTER, 0), ("chair", (0.3, 0.3, 0.4, 0.6), 0)], ["person"]),
         ([("person", CENTER, 0, 5), ("person", LEFT, 0, 0.1)], ["person"]),  # a picture on the wall does not change

@@ -133,6 +133,8 @@ def _is_shown(thing: Thing, first: Thing) -> bool:
     """Whether a thing stands out in the middle beside the most important one, as a product or a backpack does."""
     if kind_of(thing.name) in ("person", "vehicle", *FURNITURE) or not _accompanies(thing, first):
         return False
+    if not first.is_cut_off and thing.motion < first.motion / 2:  # scenery that somebody passes
+        return False
     return thing.is_central and thing.is_supported and thing.weight > RULES.bystander * first.weight
 
 
