@@ -26,8 +26,9 @@ def draw(prompt, window):
 
 
 @pytest.mark.parametrize(("ids", "window"), [({"object_id": 1}, BOTH), ({"object_id": 2, "source_id": 1}, RIGHT)])
-def test_a_point_to_add_makes_no_holes(ids, window):
-    values, labels = draw(Prompt(0, add=((0.8, 0.3),), effect=Effect.EXTEND, **ids), window)
+@pytest.mark.parametrize("effect", [Effect.EXTEND, Effect.TRIM])
+def test_a_point_to_add_or_to_select_makes_no_holes(ids, window, effect):
+    values, labels = draw(Prompt(0, add=((0.8, 0.3),), effect=effect, **ids), window)
     assert values[BOTH].min() == 255
     assert values.sum() == 255 * 80 * 160
     assert (labels[window] == ids["object_id"]).all()

@@ -65,7 +65,8 @@ class Layers:
         stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
         ids = np.where(mask, prompt.object_id, owners * stays).astype(np.uint8)
         total = np.maximum(probability, keep_part(self.probability, self.mask, stays))
-        if prompt.effect is Effect.EXTEND and prompt.add and not prompt.remove:  # adding makes no holes or cracks
+        # Adding and selecting make no holes or cracks: SAM 2 leaves out ties and badges.
+        if prompt.effect in (Effect.EXTEND, Effect.TRIM) and prompt.add and not prompt.remove:
             is_inside = self.mask & _enclose(ids > 0)
             total = np.where(is_inside, np.maximum(total, self.probability), total)
             ids = np.where(is_inside, extend_labels(ids), ids)
