@@ -80,10 +80,11 @@ def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path
     assert (preset.views, preset.passes, preset.precision) == stored
 
 
-def test_a_companion_that_touches_the_tracked_object_stays(color_sam):
+@pytest.mark.parametrize("size", [(40, 70), (25, 44)])
+def test_a_companion_that_touches_the_tracked_object_stays(color_sam, size):
     boxes = [
         MovingBox(RED, (70, 90), lambda n: (60 + 2 * n, 50)),
-        MovingBox(BLUE, (40, 70), lambda n: (130 + 2 * n, 60)),
+        MovingBox(BLUE, size, lambda n: (130 + 2 * n, 60)),
     ]
     frames, truths = zip(*render_boxes(boxes, 6), strict=True)
     results = Segmenter(passes=3, key_interval=1, backend=ColorBackend())([frame.image for frame in frames])

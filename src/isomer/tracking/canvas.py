@@ -154,4 +154,4 @@ def _average_outlines(tracked: Layers, stream: Layers) -> Probability:
 
 def _select_rest(probability: Probability, mask: Mask, drawn: Mask) -> Mask:
     """Return what stays of the stream's main mask beside the tracked things: of two who touch, one may be tracked."""
-    return select_large(select_certain(subtract(mask, drawn), probability), drawn, RULES.min_share)
+    return select_large(select_certain(subtract(mask, drawn), probability), drawn, RULES.bystander)
