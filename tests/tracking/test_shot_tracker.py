@@ -33,7 +33,7 @@ def test_a_calm_shot_has_fewer_key_frames_than_a_fast_one():
     shot, _ = open_shot(0, 27)
     assert shot.key_positions == [100, 112, 124, 126]
     assert list(shot.keys_from(125, -1)) == [124, 112, 100]
-    assert open_shot(3, 27)[0].key_positions == [100, 109, 118, 124, 126]  # 8 % of the diagonal are 29 pixels
+    assert open_shot(3, 27)[0].key_positions == [100, 106, 112, 118, 124, 126]
     assert len(open_shot(8, 27)[0].key_positions) > 9
 
 

@@ -23,8 +23,8 @@ MAX_MOTION = 20 / 256
 
 On six sequences of DAVIS it makes 37 % of the frames key frames.
 """
-CALM_DISTANCE = 6
-"""Key frames that are more frames apart are calm: they keep to `MAX_MOTION` even if they are sparse."""
+CALM_DISTANCE, CALM_MOTION = 6, 12 / 256
+"""Key frames that are more frames apart than the first have no more motion between them than the second."""
 
 ANCHOR_INTERVAL = 48
 """Frames between anchors: key frames at which the stream starts anew, so that shards of a video have the same maps."""
@@ -66,7 +66,7 @@ def select_key_frames(
     negated one to an earlier frame. In a shot of one frame it is 0.
 
     The first and the last frame of a shot are key frames. Between two key frames the fastest pixels move about 8 % of
-    the diagonal at most.
+    the diagonal at most, and only calm ones are more than six frames apart.
 
     Args:
         frames: Frames in order.
@@ -74,7 +74,7 @@ def select_key_frames(
         max_step: Largest temporal step, in frames; above 16 it counts as 16.
         both: Whether to estimate the flow to an earlier frame too; at the ends of a shot the same flow is used twice.
         key_interval: Largest distance between key frames; 1 makes all frames key frames, above 12 it counts as 12.
-        is_sparse: Whether to allow twice that motion within six frames, for maps that get their detail later.
+        is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
     max_motion = 2 * MAX_MOTION if is_sparse else MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
@@ -135,7 +135,7 @@ def _process_shot(
             elif motion / 2 > _SLOW:
                 step = max(step // 2, 1)
             speed = max(motion, 1e-9) / max(key.steps[0], 1)
-            distance = min(max_motion / speed, max(MAX_MOTION / speed, CALM_DISTANCE), key_interval)
+            distance = min(max_motion / speed, max(CALM_MOTION / speed, CALM_DISTANCE), key_interval)
             to_anchor = ANCHOR_INTERVAL - position % ANCHOR_INTERVAL
             next_key = position + min(max(int(distance), 1), to_anchor)
         past.appendleft(upcoming.popleft()[1])

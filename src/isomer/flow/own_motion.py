@@ -13,6 +13,7 @@ from isomer.masks import Mask
 _SHORT_SIDE = 160  # of the flow, in pixels
 _GRID = 6  # pixels between the points of the camera's motion; with the few of `motion_cues`, scenery seems to move
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
+_MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
 def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
@@ -27,4 +28,6 @@ def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
         return np.zeros(gray.shape, bool)
     expected = cv2.perspectiveTransform(source, camera)
     speed = np.linalg.norm(target - expected, axis=2)
+    aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
+    speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)

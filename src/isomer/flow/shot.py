@@ -12,7 +12,7 @@ from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.cuts import is_blank
 from isomer.flow.dis import DISFlow
 from isomer.flow.interpolation import interpolate
-from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_MOTION
+from isomer.flow.key_frames import CALM_DISTANCE, CALM_MOTION, MAX_KEY_DISTANCE, MAX_MOTION
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability, iou
 from isomer.media import Frame
@@ -111,7 +111,8 @@ class Shot:
             step = float(speed / np.hypot(*gray.shape))
             motion += step
             is_due = position - keys[-1] >= self._key_interval or position == self.positions[-1]
-            if is_due or motion + step > MAX_MOTION:  # the next frame would be too far
+            limit = MAX_MOTION if position - keys[-1] < CALM_DISTANCE else CALM_MOTION
+            if is_due or motion + step > limit:  # the next frame would be too far
                 keys.append(position)
                 motion = 0.0
         return keys

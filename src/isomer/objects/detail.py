@@ -21,6 +21,7 @@ from isomer.runtime.network import Inputs, NetworkFunction, load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
 _MARGIN = 0.1  # space around an object, as a fraction of its longer side
+_MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
 _MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 
 KnownMap = tuple[Probability, Correspondence]
@@ -124,15 +125,14 @@ def _look_up(values: NDArray[np.float32], x: NDArray[Any], y: NDArray[Any]) -> N
     return np.asarray(found, np.float32)
 
 
-def find_close_ups(mask: NDArray[np.bool_], min_margin: float = 0) -> Iterator[NDArray[np.float64]]:
+def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
     """Yield boxes around the largest objects, [[top, left], [bottom, right]] as fractions of the mask's sides.
 
-    Regions that are near each other share a box, because they may be parts of one object. `min_margin`, in pixels, is
-    for `_legacy`.
+    Regions that are near each other share a box, because they may be parts of one object.
     """
     surroundings = np.zeros(mask.shape, np.uint8)
     for x, y, width, height in _find_boxes(mask.view(np.uint8)):
-        margin = round(max(_MARGIN * max(width, height), min_margin))
+        margin = round(max(_MARGIN * max(width, height), _MIN_MARGIN * mask.size**0.5))
         surroundings[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin] = 1
     boxes = sorted(_find_boxes(surroundings), key=lambda box: -box[2] * box[3])
     for x, y, width, height in boxes[:_MAX_CLOSE_UPS]:

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, to_logits, touched_regions
-from isomer.objects.detail import DetailRefiner, find_close_ups
+from isomer.objects.detail import DetailRefiner
 from isomer.runtime import Runtime
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 
@@ -18,7 +18,6 @@ _LARGE_WEIGHT = 2.0  # is added to it in a close-up of the whole frame, which sh
 _INSIDE, _INSIDE_WEIGHT = 2, 1.5  # logits above the first count more, or straps and badges would become holes
 _NEAR = 0.35  # share of the frame from which on they do so fully; in small objects the rough map lacks true gaps
 _BIAS = -0.5  # added to all logits: videos have more clutter around their objects than the photographs of the training
-_MIN_MARGIN = 0.03  # around an object, as a fraction of the square root of the frame's area
 _SMALL = 0.2  # fraction of the largest close-up below which another object gets none
 _FAINT = -1.0  # logit above which refining the edges may turn a pixel into the object
 
@@ -30,7 +29,7 @@ class FormerDetailRefiner(DetailRefiner):
         return load_network("corrections", runtime, "detail")
 
     def _find_close_ups(self, mask: Mask) -> Iterator[NDArray[np.float64]]:
-        boxes = list(find_close_ups(mask, _MIN_MARGIN * mask.size**0.5))
+        boxes = list(super()._find_close_ups(mask))
         areas = [np.rint((box[1] - box[0]) * mask.shape).prod() for box in boxes]
         return (box for box, area in zip(boxes, areas, strict=True) if area >= _SMALL * areas[0])
 
