@@ -22,6 +22,7 @@ CUES = 4
 
 _POINTS = 12  # per side of the grid of points from which motions are estimated
 _MIN_POINTS = 8
+_CONTEXT = 16  # pixels of the surroundings, beyond half the size of the object
 _TOLERANCE = 0.7  # pixels by which the flow of a point may differ from the motion that it supports
 _LEVELS_PER_PIXEL = 6  # a difference of the flow by one pixel counts like one of so many gray levels
 _COMPRESS = np.rint(16 + 239 * np.arange(256) / (np.arange(256) + 16)).astype(np.uint8)  # small differences matter most
@@ -44,12 +45,11 @@ def compute_motion_cues(
     x, y, width, height = cv2.boundingRect((probability[window] >= 0.5).view(np.uint8))
     x, y = x + window[1].start, y + window[0].start
     cues = []
-    for is_wide, is_part in (True, probability < 0.1), (False, probability > 0.6):
-        margin = max(width, height) // 2 if is_wide else 0
+    for margin, is_part in (max(width, height) // 2 + _CONTEXT, probability < 0.1), (0, probability > 0.6):
         rows, columns = np.s_[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin]
         step = max(int(is_part[rows, columns].size ** 0.5) // _POINTS, 1)
         points = np.s_[rows.start : rows.stop : step, columns.start : columns.stop : step]
-        motions = ((neighbor, _fit_motion(neighbor, points, is_part, is_wide)) for neighbor in neighbors)
+        motions = ((neighbor, _fit_motion(neighbor, points, is_part, is_wide=margin > 0)) for neighbor in neighbors)
         deviations = [_compare(neighbor, motion, window) for neighbor, motion in motions if motion is not None]
         cues.append(cv2.LUT(reduce(cv2.min, deviations), _COMPRESS) if deviations else unknown)
     return np.asarray(cv2.merge(cues), np.uint8)
