@@ -51,4 +51,5 @@ def resize_map(values: NDArray[np.float32], height: int, width: int) -> NDArray[
 @lru_cache(maxsize=4)
 def pixel_grid(height: int, width: int) -> NDArray[np.float32]:
     """Return the (x, y) coordinates of all pixels, float32 [height, width, 2]."""
-    return np.stack(np.meshgrid(np.arange(width), np.arange(height)), -1).astype(np.float32)
+    axes = (np.arange(length, dtype=np.float32) for length in (width, height))
+    return np.asarray(cv2.merge(np.meshgrid(*axes)), np.float32)

@@ -22,7 +22,7 @@ from isomer.segment import memory
 
 _CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
 _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which the last alpha is not trusted
-_RGB_TO_ALPHA = np.array([[*LUMA, 0]], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
+_RGB_TO_ALPHA = np.array([*LUMA, 0], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
 
 
 class Tile(NamedTuple):
@@ -41,7 +41,7 @@ class Tile(NamedTuple):
         """Return the outputs for these inputs: alpha changes with luma."""
         outputs = np.array(self.outputs, np.float32)
         change = cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F)
-        outputs[0] += outputs[1] * cv2.transform(change, _RGB_TO_ALPHA)
+        outputs[0] += outputs[1] * np.matmul(change, _RGB_TO_ALPHA)
         return outputs
 
 

@@ -144,11 +144,9 @@ class EdgeRefiner:
         for window, output in zip(windows, outputs, strict=True):
             sums[:, window[0], window[1]] += output
             weights[window] += TILE_WEIGHTS
-        alpha, slope = (padded > 127).astype(np.float32), np.zeros_like(weights)
-        for window in windows:
-            total = np.maximum(weights[window], np.float32(_MIN_WEIGHT))
-            alpha[window] = (sums[0][window] + (total - weights[window]) * (padded[window] > 127)) / total
-            slope[window] = sums[1][window] / total
+        total = np.maximum(weights, np.float32(_MIN_WEIGHT))
+        cv2.accumulate(total - weights, sums[0], (padded > 127).view(np.uint8))
+        alpha, slope = np.divide(sums, total, out=sums)
         if is_first:
             memory.keep(inputs, alpha)
         return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
