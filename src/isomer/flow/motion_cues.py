@@ -2,6 +2,8 @@
 
 Optical flow is too coarse for limbs and gaps. But it gives the motion of the surroundings as a whole very exactly, and
 when a neighboring frame is aligned by that, the difference of the two shows even the spokes of a wheel.
+
+The detail network was trained on these cues, and corrections of format 1 are replayed with them: keep their values.
 """
 
 from __future__ import annotations

@@ -21,7 +21,7 @@ from isomer.tracking.prompt import Box, Prompt
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 1.6 MB each
 _MIN_AGREEMENT = 0.5  # IoU with the masks of other frames below which SAM 2 has lost an object
-_SHARPNESS = np.float32(2)  # factor of the logits: soft outlines flicker more
+_SHARPNESS = np.float32(2)  # factor of the logits: softer maps give slightly better hair, but worse masks
 
 
 class Reference(NamedTuple):
