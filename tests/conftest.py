@@ -4,7 +4,7 @@ import gc
 import math
 import os
 import signal
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import suppress
 from functools import cache, lru_cache
 from pathlib import Path
@@ -46,8 +46,10 @@ os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
 
 
 def pytest_configure() -> None:
-    """Set up threads, telemetry and signals for this process and those that it starts."""
+    """Set up threads, memory, telemetry and signals for this process and those that it starts."""
     let_idle_threads_sleep()  # for the processes that start from here, among them the workers of xdist
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or hundreds of processes would each compile the package
+    os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")  # fewer page faults
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
     os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
@@ -56,9 +58,15 @@ def pytest_configure() -> None:
         import isomer.runtime.openvino_core  # noqa: F401
 
 
-def pytest_collection_finish() -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
     """Spare the garbage collector the millions of objects of the imported libraries."""
-    gc.freeze()
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 @pytest.hookimpl(optionalhook=True)

@@ -13,9 +13,9 @@ from isomer.synthetic.clip import SceneSource, write_clip
 
 def test_only_frames_with_a_true_mask_are_scored(tmp_path) -> None:
     clip = tmp_path / "car.mp4"
-    write_clip(SceneSource(draw_scene(np.random.default_rng(0)), 3), clip)
-    truth, half, empty = np.zeros((3, 480, 854), bool)
-    truth[100:200, 100:300] = half[100:200, 100:200] = True
+    write_clip(SceneSource(draw_scene(np.random.default_rng(0), (160, 90)), 3), clip)
+    truth, half, empty = np.zeros((3, 90, 160), bool)
+    truth[20:40, 20:60] = half[20:40, 20:40] = True
     (tmp_path / "car").mkdir()
     for index in (0, 2):
         cv2.imwrite(str(tmp_path / "car" / f"{index:05}.png"), truth * np.uint8(255))

@@ -45,15 +45,14 @@ def test_a_shifted_outline_is_aligned_with_the_image(size: tuple[int, int], edge
     assert after < 0.25 * before
 
 
-@EACH_KIND
 @pytest.mark.parametrize("kind", KINDS)
-def test_alpha_is_nearer_to_the_truth_than_the_map(kind: str, edges: str) -> None:
-    errors = {"map": 0, edges: 0}
+def test_alpha_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
+    errors = {"map": 0, "refined": 0, "matte": 0}
     for seed in range(6):  # single scenes vary by a third
         image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), kind, (427, 240)).expose(3)
         for name in errors:
             errors[name] += np.abs(refine(image, coarsen(alpha), name).alpha_values() - 255 * alpha).sum()
-    assert errors[edges] < 0.9 * errors["map"]
+    assert max(errors["refined"], errors["matte"]) < 0.9 * errors["map"]
 
 
 @EACH_KIND

@@ -31,6 +31,10 @@ _FLAGS = (
     "--disable-sync",
     "--disable-renderer-backgrounding",
     "--enable-unsafe-swiftshader",
+    # Each of these would start more processes, some for every page.
+    "--disable-site-isolation-trials",
+    "--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,SpareRendererForSitePerProcess,"
+    "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI",
 )
 
 

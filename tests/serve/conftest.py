@@ -7,9 +7,9 @@ from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 import pytest
+from stand_ins import open_color_session
 
 from isomer.options import VideoOptions
-from isomer.pipeline.store import open_session
 from isomer.serve.options import Limits
 from isomer.serve.tasks import segment
 
@@ -29,12 +29,12 @@ def quick_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     """Fork workers from a process that has imported what they need; the programs in `tests/compat` spawn them."""
     if "forkserver" in multiprocessing.get_all_start_methods():
         context = multiprocessing.get_context("forkserver")
-        context.set_forkserver_preload(["pytest", "isomer.serve.tasks", "isomer.serve.job_queue"])
+        context.set_forkserver_preload(["tests.serve.preloaded"])
         workers = SimpleNamespace(get_context=lambda method: context)
         monkeypatch.setattr("isomer.serve.worker_process.multiprocessing", workers)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def chromium(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     from browsing import open_browser
 
@@ -63,7 +63,7 @@ def start(tmp_path: Path) -> Iterator[Start]:
         *,
         folder: Path = tmp_path / "jobs",
         token: str | None = None,
-        session: Callable[..., Any] = open_session,
+        session: Callable[..., Any] = open_color_session,
         **limits: int,
     ) -> TestClient:
         queue = JobQueue(folder, Limits(**limits), VideoOptions(size=64), segment, session)

@@ -32,6 +32,7 @@ from serving import (
 from isomer.media.images.files import encode_image
 from isomer.options import VideoOptions
 from isomer.pipeline import segment_video
+from isomer.pipeline.store import open_session
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.results.project import read_project
@@ -101,7 +102,8 @@ def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClien
 
 def test_results_between_corrections_do_not_change_the_final_masks(start: Start, tmp_path: Path) -> None:
     """With SAM 2: data that is cached between corrections must not change the masks."""
-    client, video = start(stand_ins.segment_bright), encode_images(tmp_path / "two.mp4", two_squares(2))
+    client = start(stand_ins.segment_bright, session=open_session)
+    video = encode_images(tmp_path / "two.mp4", two_squares(2))
     job, other_job = (wait(client, submit(client, video)) for _ in range(2))
     for kind, value in ("remove", 0), ("add", 255):
         item = {"frame": 1, kind: [[0.79, 0.32]]}
@@ -292,7 +294,7 @@ def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, mo
 
 
 def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=2)))
     address, before = f"/v1/jobs/{job['id']}", masks(client, job)
     assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201

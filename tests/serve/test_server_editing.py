@@ -125,7 +125,7 @@ def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip:
 
 
 def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
     address, expected = f"/v1/jobs/{job['id']}/corrections", masks(client, job, edges="map")[0] > 0
     rows, columns = np.indices(expected.shape)
@@ -162,7 +162,7 @@ def test_a_point_is_outlined_and_its_thing_is_split_off(start: Start, tmp_path: 
     images = two_squares(2)
     for image in images:
         image[46:52, 50:140] = 230  # joins the squares
-    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, encode_images(tmp_path / "joined.mp4", images)))
     address, point = f"/v1/jobs/{job['id']}", {"frame": 0, "x": 0.8, "y": 0.3}
     [polygon] = client.get(f"{address}/corrections/meanings", params=point).json()["meanings"][0]
