@@ -127,10 +127,12 @@ def load_once() -> Iterator[dict[str, object]]:
         yield {name: original for name, (original, _) in replacements.items()}
 
 
-@pytest.fixture(autouse=True)
-def no_download(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture(scope="module", autouse=True)
+def no_download() -> Iterator[None]:
     """Name a folder without the detector, so that no test downloads it."""
-    monkeypatch.setenv("ISOMER_DETECTOR", str(Path(__file__).parent))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ISOMER_DETECTOR", str(Path(__file__).parent))
+        yield
 
 
 @pytest.fixture(autouse=True)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import warnings
 from collections.abc import Callable
 from fractions import Fraction
@@ -151,8 +150,10 @@ def test_a_blur_is_a_gaussian_of_its_radius(radius: int) -> None:
         ("GREEN", "green"),
     ],
 )
-def test_an_invalid_background_is_refused(text: str, suggestion: str, tmp_path: Path) -> None:
-    os.chdir(tmp_path)
+def test_an_invalid_background_is_refused(
+    text: str, suggestion: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
     hint = f" (did you mean {suggestion}?)" if suggestion else ""
     with pytest.raises(ArgumentError) as error:
         open_background(text, "cover")

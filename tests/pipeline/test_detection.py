@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 from xml.etree import ElementTree
 
+import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
@@ -37,7 +38,7 @@ FRAMES, TRUTH = zip(*render_boxes(BOXES, 3), strict=True)
 
 
 def find_colors(image):
-    masks = {color: np.abs(image - np.array(color)).max(2) < 45 for color in NAMES}
+    masks = {color: cv2.inRange(image, np.subtract(color, 44.0), np.add(color, 44.0)) > 0 for color in NAMES}
     return {color: mask for color, mask in masks.items() if mask.any()}
 
 

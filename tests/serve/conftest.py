@@ -24,14 +24,16 @@ def clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return encode(tmp_path_factory.mktemp("clip") / "square.mp4")
 
 
-@pytest.fixture(autouse=True)
-def quick_workers(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture(scope="module", autouse=True)
+def quick_workers(pytestconfig: pytest.Config) -> Iterator[None]:
     """Fork workers from a process that has imported what they need; the programs in `tests/compat` spawn them."""
-    if "forkserver" in multiprocessing.get_all_start_methods():
-        context = multiprocessing.get_context("forkserver")
-        context.set_forkserver_preload(["tests.serve.preloaded"])
-        workers = SimpleNamespace(get_context=lambda method: context)
-        monkeypatch.setattr("isomer.serve.worker_process.multiprocessing", workers)
+    with pytest.MonkeyPatch.context() as patch:
+        if "forkserver" in multiprocessing.get_all_start_methods():
+            context = multiprocessing.get_context("forkserver")
+            patch.chdir(pytestconfig.rootpath)  # elsewhere, the module would silently not be found
+            context.set_forkserver_preload(["tests.serve.preloaded"])
+            patch.setattr("isomer.serve.worker_process.multiprocessing", SimpleNamespace(get_context=lambda _: context))
+        yield
 
 
 @pytest.fixture(scope="session")
