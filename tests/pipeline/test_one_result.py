@@ -79,6 +79,17 @@ def test_all_ways_give_the_same_maps(way: Callable[..., np.ndarray], options: di
     np.testing.assert_array_equal(way(clip, **options), expected)
 
 
+@pytest.mark.parametrize("way", [segment, by_segmenter, by_project])
+def test_all_ways_track_the_same_frames(way: Callable[..., np.ndarray], clip: Path, color_sam: Any) -> None:
+    """The command passes the values of its preset, while Python leaves them open."""
+    for frame, _ in render_boxes([MovingBox(RED, (90, 90), lambda n: (20 + n // 2, 10))], 10):
+        write_image(clip / f"{frame.name}.png", frame.image)
+    options = {"quality": "best", "detail": 0}
+    expected, encoded = by_command(clip, **options), color_sam.encoded
+    np.testing.assert_array_equal(way(clip, **options), expected)
+    assert color_sam.encoded == 2 * encoded
+
+
 def test_a_bystander_can_be_selected_in_a_project_as_in_its_video(clip: Path) -> None:
     expected = segment(clip, keep=[(275, 155, 0)])
     assert (expected[TRUTH == 2] > 127).mean() > 0.7

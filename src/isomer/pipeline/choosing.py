@@ -9,7 +9,6 @@ from functools import partial
 import cv2
 import numpy as np
 
-from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.shot import Shot
 from isomer.masks import Window
 from isomer.media import Frame
@@ -56,13 +55,12 @@ def draw_choice(
         InputError: The detector cannot be downloaded, or finds nothing of a name to keep.
     """
     runtime, preset, streamed = Runtime.from_options(options), options.preset_values, canvas.streamed
-    interval = preset.key_interval if options.key_interval else min(2 * preset.key_interval, MAX_KEY_DISTANCE)
     trackers: dict[range, Tracker] = {}  # only the last one, with its features
 
     def open_tracker(positions: range) -> Tracker:
         if positions not in trackers:
             trackers.clear()
-            shot = Shot(partial(read_images, frames, streamed), positions, interval)
+            shot = Shot(partial(read_images, frames, streamed), positions, preset.key_interval)
             trackers[positions] = Tracker(load_sam2(runtime), shot)
         return trackers[positions]
 
