@@ -31,7 +31,7 @@ _FLAGS = (
     "--disable-sync",
     "--disable-renderer-backgrounding",
     "--enable-unsafe-swiftshader",
-    # Each of these would start more processes, some for every page.
+    # Without these two, Chromium starts more processes, some for every page.
     "--disable-site-isolation-trials",
     "--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,SpareRendererForSitePerProcess,"
     "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI",

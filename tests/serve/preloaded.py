@@ -4,7 +4,7 @@ import gc
 from contextlib import suppress
 
 import numpy as np
-import pytest  # noqa: F401
+import pytest  # noqa: F401 (a worker imports the main module again)
 
 import isomer.serve.job_queue
 from isomer.objects.color_histogram import quantize_colors
