@@ -45,6 +45,16 @@ def test_a_shifted_outline_is_aligned_with_the_image(size: tuple[int, int], edge
     assert after < 0.25 * before
 
 
+def test_short_tasks_share_a_network_and_videos_do_not(monkeypatch: pytest.MonkeyPatch) -> None:
+    EdgeRefiner("refined", keeps_network=True).warm_up()
+    loaded = []
+    monkeypatch.setattr("isomer.segment.edges.load_network", lambda name, *_, **__: loaded.append(name) or len)
+    EdgeRefiner("matte", keeps_network=True).warm_up()
+    assert loaded == []
+    EdgeRefiner("matte").warm_up()
+    assert loaded == ["edges"]
+
+
 @pytest.mark.parametrize("kind", KINDS)
 def test_alpha_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     errors = {"map": 0, "refined": 0, "matte": 0}

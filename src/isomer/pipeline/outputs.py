@@ -79,14 +79,19 @@ def select_maps(results: Results, options: VideoOptions) -> MapSequence:
 
 
 def read_results(
-    frames: Iterable[Frame], results: Results, options: VideoOptions, progress: bool = False
+    frames: Iterable[Frame],
+    results: Results,
+    options: VideoOptions,
+    progress: bool = False,
+    *,
+    keeps_network: bool = False,
 ) -> SegmentedFrames:
-    """Yield the segmented frames of a video from its results; the arguments are those of `segment_frames`."""
+    """Yield the segmented frames of a video from its results; for arguments see `segment_frames` and `EdgeRefiner`."""
     maps = select_maps(results, options)
     selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
     window = None if options.crop is None else parse_crop(str(options.crop))
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window).start_video()
+    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window, keeps_network).start_video()
 
     def refine(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
         if not results.has_old_edges or options.edges == "map":

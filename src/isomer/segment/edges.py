@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterator
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 from itertools import count, product
 from typing import Any, NamedTuple
 
@@ -59,10 +59,13 @@ class EdgeRefiner:
         edges: Kind of edges, see `isomer.options.SegmenterOptions.edges`.
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it.
+        keeps_network: Whether to use a network that stays in the process, for many short tasks in turn.
     """
 
-    def __init__(self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None) -> None:
-        self._edges, self._runtime, self._window = edges, runtime, window
+    def __init__(
+        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, keeps_network: bool = False
+    ) -> None:
+        self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
 
     def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size."""
@@ -102,7 +105,7 @@ class EdgeRefiner:
 
     @cached_property
     def _network(self) -> NetworkFunction:
-        return load_network("edges", self._runtime, threads=max(usable_cores() // 4, 1))
+        return (_load_once if self._keeps_network else _load)(self._runtime)
 
     def _estimate(self, image: DecodedImage, values: Image, memory: EdgeMemory) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
@@ -158,6 +161,13 @@ class EdgeRefiner:
             if last is not None:
                 batch["last"][: len(some)] = [last[window] for window in some]
             yield from map(Tile, some, batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
+
+
+def _load(runtime: Runtime) -> NetworkFunction:
+    return load_network("edges", runtime, threads=max(usable_cores() // 4, 1))
+
+
+_load_once = cache(_load)  # not for all: videos in several threads would wait for each other
 
 
 def _create_batch() -> Inputs:

@@ -50,7 +50,8 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
             excerpt.append(results.frame_times[index], maps[index])
         excerpt.has_old_edges = results.has_old_edges
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
-        [frame] = deque(read_results(read_frames(source, start, position + 1), excerpt, edges), maxlen=1)
+        frames = read_frames(source, start, position + 1)
+        [frame] = deque(read_results(frames, excerpt, edges, keeps_network=True), maxlen=1)
         return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))
 
 

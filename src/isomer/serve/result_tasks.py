@@ -117,7 +117,8 @@ class _ResultWriter:
         results = self.results
         if not options.needs_tracking:  # object IDs are those of the job
             results = at_threshold(self.folder, self.source, results, options.threshold)
-        write_outputs(self.source, read_results(read_frames(), results, options), [(output, target)], options)
+        segmented = read_results(read_frames(), results, options, keeps_network=True)
+        write_outputs(self.source, segmented, [(output, target)], options)
         if output.is_folder:
             _move_to_zip(sorted(target.iterdir()), self.path)
 
