@@ -46,10 +46,9 @@ os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
 
 
 def pytest_configure() -> None:
-    """Set up threads, memory, telemetry and signals for this process and those that it starts."""
+    """Set up threads, telemetry and signals for this process and those that it starts."""
     let_idle_threads_sleep()  # for the processes that start from here, among them the workers of xdist
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or hundreds of processes would each compile the package
-    os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")  # fewer page faults
     # Some tests import the runtimes themselves, whose telemetry is on by default.
     os.environ.update(ORT_DISABLE_TELEMETRY="1", NNCF_CI="1")
     os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
@@ -67,6 +66,14 @@ def pytest_collection() -> Generator[None, object, object]:
     finally:
         gc.freeze()
         gc.enable()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def frozen_survivors() -> Iterator[None]:
+    """Spare it also what the tests of a file leave in caches and imports."""
+    yield
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -118,7 +125,7 @@ def load_once() -> Iterator[dict[str, object]]:
 
     replacements = {
         "isomer.runtime.openvino._load": (load, load_main_network),
-        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
+        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(24)(openvino._compile)),
         "isomer.runtime.network._load_in_openvino": (network._load_in_openvino, cache(network._load_in_openvino)),
     }
     with pytest.MonkeyPatch.context() as patch:

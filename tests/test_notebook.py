@@ -20,10 +20,10 @@ def clip(tmp_path: Path) -> Path:
     source = open_frames(EXAMPLES / "clip.mp4")
     with av.open(str(path), "w") as container:
         stream = container.add_stream("libx264", rate=24)
-        stream.width, stream.height, stream.pix_fmt = 192, 112, "yuv420p"
+        stream.width, stream.height, stream.pix_fmt = 256, 144, "yuv420p"
         for _, frame in zip(range(4), source, strict=False):
             image = av.VideoFrame.from_ndarray(frame.image, "rgb24")
-            container.mux(stream.encode(image.reformat(192, 112)))
+            container.mux(stream.encode(image.reformat(256, 144)))
         container.mux(stream.encode())
     return path
 

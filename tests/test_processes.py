@@ -6,6 +6,8 @@ import os
 import signal
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -61,20 +63,27 @@ if __name__ == "__main__":
 """
 
 
-@pytest.mark.skipif(not hasattr(os, "killpg"), reason="no process groups here")
-@pytest.mark.parametrize("name", ["SIGINT", "SIGTERM", "SIGHUP"])
-@pytest.mark.parametrize("target", ["group", "parent"])
-def test_workers_remove_partial_files_after_a_signal(tmp_path: Path, target: str, name: str) -> None:
-    (tmp_path / "script.py").write_text(TRANSACTION_SCRIPT)
-    command = [sys.executable, "script.py"]
+def interrupt(folder: Path, kill: str, name: str) -> None:
+    """Run the script in a new folder, and send it a signal with a function of `os`."""
+    folder.mkdir()
+    command = [sys.executable, "../script.py"]
     with subprocess.Popen(
-        command, stdout=subprocess.PIPE, text=True, cwd=tmp_path, start_new_session=True, stderr=subprocess.DEVNULL
+        command, stdout=subprocess.PIPE, text=True, cwd=folder, start_new_session=True, stderr=subprocess.DEVNULL
     ) as parent:
         assert parent.stdout is not None
         assert parent.stdout.readline() == "at work\n"
-        (os.killpg if target == "group" else os.kill)(parent.pid, getattr(signal, name))
+        assert any(folder.iterdir())
+        getattr(os, kill)(parent.pid, getattr(signal, name))
         assert parent.communicate() == ("", None)
-    assert [path.name for path in tmp_path.iterdir()] == ["script.py"]
+
+
+@pytest.mark.skipif(not hasattr(os, "killpg"), reason="no process groups here")
+def test_workers_remove_partial_files_after_a_signal(tmp_path: Path) -> None:
+    (tmp_path / "script.py").write_text(TRANSACTION_SCRIPT)
+    cases = product(["killpg", "kill"], ["SIGINT", "SIGTERM", "SIGHUP"])
+    with ThreadPoolExecutor(6) as pool:  # they mostly wait
+        list(pool.map(lambda case: interrupt(tmp_path / "-".join(case), *case), cases))
+    assert list(tmp_path.glob("*/*")) == []
 
 
 @pytest.mark.parametrize("script", [POOL_SCRIPT, LOADER_SCRIPT], ids=["pool", "training"])

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import io
 import re
+import shutil
 import subprocess
 import sys
 
@@ -81,11 +82,12 @@ def test_progress_works_with_a_closed_standard_error(
 
 
 @pytest.mark.parametrize("command", ["segment", "objects"])
-def test_best_shows_one_progress_for_the_stream_and_the_tracker(command, tmp_path, monkeypatch, capsys, color_sam):
-    clip = str(tmp_path / "clip.mp4")
-    assert main(["synth", clip, "--size", "128x96", "--frames", "3"]) == 0
+def test_best_shows_one_progress_for_the_stream_and_the_tracker(
+    command, tmp_path, monkeypatch, capsys, color_sam, car_clip
+):
+    clip = shutil.copy(car_clip, tmp_path)
     monkeypatch.setattr("isomer.progress.LINE_INTERVAL", 0)
-    assert main([command, clip, "--quality", "best", "--size", "160"]) == 0
+    assert main([command, clip, "--quality", "best", "--size", "192"]) == 0
     counts = [int(count) for count in re.findall(r"(\d) of 3 frames", capsys.readouterr().err)]
     first_bar = counts[: counts.index(3) + 1]
     assert first_bar == sorted(first_bar)

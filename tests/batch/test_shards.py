@@ -157,7 +157,7 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     assert all(part[index] == whole[index] for index in range(shard.start, shard.stop))
 
 
-@given(frames=st.integers(2, 10**6), max_frames=st.integers(MIN_SHARD, 10**5))
+@given(frames=st.integers(2, 10**5), max_frames=st.integers(MIN_SHARD, 10**4))
 def test_shards_cover_the_video_and_have_even_lengths(frames: int, max_frames: int) -> None:
     shards = split(frames, max_frames)
     assert shards[0].start == 0

@@ -60,7 +60,7 @@ def list_times(path: Path) -> list[float]:
 
 
 def test_the_pipeline_of_the_manual_keeps_times_audio_and_alpha(car_clip: Path, clip: Path) -> None:
-    isomer = shlex.join([sys.executable, "-m", "isomer", "-", "--quality", "fast"])
+    isomer = shlex.join([sys.executable, "-m", "isomer", "-", "--size", "192"])
     command = (
         f"ffmpeg -v error -i {car_clip} -i {clip} -map 0:v -map 1:a -shortest -c copy -f matroska - "
         f"| {isomer} --format cutout -o - "

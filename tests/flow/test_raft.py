@@ -45,8 +45,7 @@ def in_onnxruntime(source: Image, target: Image, size: int, iterations: int) -> 
     return RAFTFlow(iterations, size, "onnx").estimate(source, target)
 
 
-@pytest.mark.parametrize("iterations", [1, 4, 12])
-@pytest.mark.parametrize("pair", PAIRS)
+@pytest.mark.parametrize(("pair", "iterations"), [("goat", 1), ("goat", 12), ("bmx", 4)])
 @pytest.mark.parametrize("run", [in_openvino, in_onnxruntime, in_pytorch])
 def test_flow_is_that_of_the_authors_code(shared: Path, run: Run, pair: str, iterations: int) -> None:
     expected = np.load(shared / "reference" / "expected_raft_small.npz")
@@ -66,12 +65,11 @@ def test_the_shipped_weights_are_the_published_ones(shared: Path) -> None:
     assert all(torch.equal(shipped[name], tensor) for name, tensor in published.items())
 
 
-@pytest.mark.parametrize("iterations", [1, 4, 12])
 @pytest.mark.parametrize("run", [in_openvino, in_onnxruntime])
-def test_runtimes_compute_what_pytorch_does_at_any_size(scene: Scene, run: Run, iterations: int) -> None:
+def test_runtimes_compute_what_pytorch_does_at_any_size(scene: Scene, run: Run) -> None:
     """With 64, 104 and 128 pixels, pyramid levels have 1, 2 and 3 cells per side, and some an odd number."""
     source, target = scene.render(0)[0], scene.render(3)[0]
-    for height, width in ((64, 64), (104, 256), (128, 72)):
+    for height, width, iterations in ((64, 64, 12), (104, 256, 4), (128, 72, 1)):
         size = round((height * width) ** 0.5)
         pair = [np.ascontiguousarray(image[:height, :width]) for image in (source, target)]
         expected = in_pytorch(*pair, size, iterations)

@@ -149,6 +149,7 @@ def excerpt_project(tmp_path: Path) -> Path:
     return project
 
 
+@pytest.mark.usefixtures("color_sam")
 def test_masks_of_an_excerpt_become_a_project_with_its_audio(excerpt_project: Path, tmp_path: Path) -> None:
     arguments = ["segment", str(excerpt_project), "--edges", "map", "-o", str(tmp_path / "out.mp4"), "-q"]
     assert main([*arguments, "--keep", "0.5,0.5@10:00:01:10"]) == 0

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import zipfile
 from collections.abc import Callable
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -345,8 +346,8 @@ def test_tensors_without_all_values_in_the_file_are_refused(
     assert f"does not contain all values of tensor '{name}'" in get_error(path)
 
 
-def test_compressed_checkpoints_are_refused(published: dict[str, Tensor], tmp_path: Path) -> None:
-    torch.save({"network": published | {"more": torch.zeros(1 << 20)}}, tmp_path / "plain.pth")
+def test_compressed_checkpoints_are_refused(tmp_path: Path) -> None:
+    torch.save({"network": {"more": torch.zeros(1 << 20)}}, tmp_path / "plain.pth")
     path = tmp_path / "model.pth"
     with zipfile.ZipFile(tmp_path / "plain.pth") as plain, zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as small:
         for entry in plain.infolist():
@@ -416,7 +417,7 @@ def test_safetensors_files_of_other_projects_are_refused(tmp_path: Path) -> None
 )
 def test_invalid_headers_are_refused(model: Isomer, header: str, tmp_path: Path) -> None:
     path = tmp_path / "model.safetensors"
-    save_file(model.state_dict(), path, {"isomer": header})
+    save_file(model.decode_head.state_dict(prefix="decode_head."), path, {"isomer": header})
     assert re.search("unreadable header|configuration|later Isomer", get_error(path))
 
 
@@ -429,6 +430,7 @@ def test_tensors_must_match_the_config(model: Isomer, tmp_path: Path) -> None:
 # --- ImageNet encoders
 
 
+@cache
 def imagenet_file(name: str) -> dict[str, Any]:
     """Return random weights in the layout of the encoder's authors, with classifier and buffers."""
     if name in SCALES:
@@ -489,9 +491,8 @@ def test_weights_of_another_encoder_are_refused(name: str, imagenet_paths: dict[
 
 
 def test_weights_of_a_deeper_swin_are_refused(tmp_path: Path) -> None:
-    content, path = imagenet_file("swin_tiny"), tmp_path / "swin_small.pth"
-    content["model"]["layers.2.blocks.6.norm1.weight"] = torch.ones(384)
-    torch.save(content, path)
+    state, path = imagenet_file("swin_tiny")["model"], tmp_path / "swin_small.pth"
+    torch.save({"model": state | {"layers.2.blocks.6.norm1.weight": torch.ones(384)}}, path)
     message = get_error(path, lambda file: load_encoder(ENCODERS["swin_tiny"](), file))
     assert "'layers.2.blocks.6.norm1.weight' belongs to another network" in message
 

@@ -99,8 +99,9 @@ class TestHuggingFace:
 class TestTorchHub:
     @pytest.mark.parametrize("name", isomer.list_models())
     def test_loads_by_name(self, name: str) -> None:
-        model = torch.hub.load(str(ROOT), name, source="local", pretrained=False)
-        expected = isomer.create_model(name, pretrained=False)
+        with torch.device("meta"):
+            model = torch.hub.load(str(ROOT), name, source="local", pretrained=False)
+            expected = isomer.create_model(name, pretrained=False)
         assert model.config == expected.config
 
     def test_segments(self, tmp_path: Path) -> None:

@@ -32,16 +32,17 @@ def test_objects_keep_their_ids_through_a_thousand_shots():
     assert labels[-1, 8, [8, 57]].tolist() == [1, 5]
 
 
-def test_objects_without_an_id_give_a_warning():
+def test_objects_without_an_id_give_a_warning(monkeypatch):
+    monkeypatch.setattr("isomer.objects.video_tracker.MAX_ID", 15)  # the time grows with the square of the objects
     crowd = np.zeros((256, 256), np.float32)
-    for row, column in product(range(0, 240, 20), repeat=2):
+    for row, column in product(range(0, 60, 20), repeat=2):
         crowd[row : row + 11, column : column + 11] = 1
     with VideoTracker() as tracker:
-        for n in range(12):  # two shots with 144 objects each
+        for n in range(12):  # two shots with 9 objects each
             flow = np.zeros((256, 256, 2), np.float32) if n % 6 else None
             tracker.add(Frame(n, np.full((256, 256, 3), COLORS[n // 6], np.uint8), n / 24, ""), crowd, flow)
-        with pytest.warns(UserWarning, match="288 objects, but only the largest 255 get IDs"):
-            assert len(tracker.objects().objects) == 255
+        with pytest.warns(UserWarning, match="18 objects, but only the largest 15 get IDs"):
+            assert len(tracker.objects().objects) == 15
 
 
 def correct_shots(count):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -71,23 +70,24 @@ def by_shards(clip: Path, **options: Any) -> np.ndarray:
 
 
 @pytest.mark.parametrize("options", [{}, {"crop": "10,0,300,180"}], ids=["default", "crop"])
-@pytest.mark.parametrize("way", [by_command, by_segmenter, by_project, by_shards])
-def test_all_ways_give_the_same_maps(way: Callable[..., np.ndarray], options: dict[str, Any], clip: Path) -> None:
+def test_all_ways_give_the_same_maps(options: dict[str, Any], clip: Path) -> None:
     expected = segment(clip, **options)
     assert (expected[TRUTH == 1] > 127).mean() > 0.9
     assert not (expected[TRUTH == 2] > 127).any()
-    np.testing.assert_array_equal(way(clip, **options), expected)
+    for way in by_command, by_segmenter, by_project, by_shards:
+        np.testing.assert_array_equal(way(clip, **options), expected, way.__name__)
 
 
-@pytest.mark.parametrize("way", [segment, by_segmenter, by_project])
-def test_all_ways_track_the_same_frames(way: Callable[..., np.ndarray], clip: Path, color_sam: Any) -> None:
+def test_all_ways_track_the_same_frames(clip: Path, color_sam: Any) -> None:
     """The command passes the values of its preset, while Python leaves them open."""
     for frame, _ in render_boxes([MovingBox(RED, (90, 90), lambda n: (20 + n // 2, 10))], 10):
         write_image(clip / f"{frame.name}.png", frame.image)
     options = {"quality": "best", "detail": 0}
     expected, encoded = by_command(clip, **options), color_sam.encoded
-    np.testing.assert_array_equal(way(clip, **options), expected)
-    assert color_sam.encoded == 2 * encoded
+    for way in segment, by_segmenter, by_project:
+        color_sam.encoded = 0
+        np.testing.assert_array_equal(way(clip, **options), expected, way.__name__)
+        assert color_sam.encoded == encoded
 
 
 def test_a_bystander_can_be_selected_in_a_project_as_in_its_video(clip: Path) -> None:

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from stand_ins import open_color_session
+from stand_ins import Selector, open_color_session, segment_bright
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -51,6 +51,17 @@ def browser(request: pytest.FixtureRequest, chromium: Any, tmp_path: Path) -> It
 
     with use_browser(chromium, getattr(request, "param", "laptop"), tmp_path / "downloads"):
         yield chromium
+
+
+@pytest.fixture(scope="module")
+def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestClient]:
+    """A server with stand-ins, shared by the tests of a file that do not mind other jobs."""
+    from serving import JobQueue, TestClient, create_app
+
+    folder = tmp_path_factory.mktemp("server") / "jobs"
+    queue = JobQueue(folder, Limits(queue=100), VideoOptions(), segment_bright, Selector)
+    with TestClient(create_app(queue), base_url="http://localhost") as client:
+        yield client
 
 
 @pytest.fixture

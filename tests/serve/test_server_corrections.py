@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -12,11 +11,9 @@ import numpy as np
 import pytest
 import stand_ins
 from serving import (
-    JobQueue,
     Start,
     TestClient,
     as_files,
-    create_app,
     decode_video,
     encode,
     encode_images,
@@ -30,7 +27,6 @@ from serving import (
 )
 
 from isomer.media.images.files import encode_image
-from isomer.options import VideoOptions
 from isomer.pipeline import segment_video
 from isomer.pipeline.store import open_session
 from isomer.results import Results
@@ -38,19 +34,10 @@ from isomer.results.job import job_results
 from isomer.results.project import read_project
 from isomer.serve import editor
 from isomer.serve.jobs import SCRATCH
-from isomer.serve.options import Limits
 
 LENGTH, FRAME = 16, 13
 POINT = 72 / 96, 32 / 64  # center of the square in that frame
 CORRECTION = {"frame": FRAME, "remove": [POINT]}
-
-
-@pytest.fixture(scope="module")
-def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestClient]:
-    folder = tmp_path_factory.mktemp("server") / "jobs"
-    queue = JobQueue(folder, Limits(), VideoOptions(), stand_ins.segment_bright, stand_ins.Selector)
-    with TestClient(create_app(queue), base_url="http://localhost") as client:
-        yield client
 
 
 @pytest.fixture(scope="module")
@@ -313,8 +300,7 @@ def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
         {"redraw": True, "detail": False},
     ],
 )
-def test_a_listed_correction_can_be_sent_again(start: Start, clip: Path, correction: dict) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+def test_a_listed_correction_can_be_sent_again(client: TestClient, clip: Path, correction: dict) -> None:
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
     client.post(f"{address}/corrections", json={"frame": 1} | correction)
     [listed_correction] = client.get(address).json()["corrections"]

@@ -22,8 +22,7 @@ from isomer.options import VideoOptions
 from isomer.serve.options import Limits
 
 
-def test_head_is_answered_wherever_get_is(start: Start, clip: Path) -> None:
-    client = start(stand_ins.segment_bright)
+def test_head_is_answered_wherever_get_is(client: TestClient, clip: Path) -> None:
     job = wait(client, submit(client, clip))
     for path in ("/", "/health", "/metrics", "/openapi.json", f"/v1/jobs/{job['id']}", f"/v1/jobs/{job['id']}/times"):
         response = client.head(path)
@@ -34,8 +33,7 @@ def test_head_is_answered_wherever_get_is(start: Start, clip: Path) -> None:
     ("method", "path"),
     [("GET", "/v1/jobs"), ("PUT", "/v1/jobs/some"), ("POST", "/health"), ("DELETE", "/v1/jobs/some/times")],
 )
-def test_a_wrong_method_gives_405_and_a_wrong_path_404(start: Start, method: str, path: str) -> None:
-    client = start(stand_ins.segment_bright)
+def test_a_wrong_method_gives_405_and_a_wrong_path_404(client: TestClient, method: str, path: str) -> None:
     response = client.request(method, path)
     assert response.status_code == 405
     assert method not in response.headers["allow"].split(", ")
@@ -50,8 +48,7 @@ def test_a_misspelled_parameter_is_named(start: Start, clip: Path) -> None:
 
 
 @pytest.mark.parametrize("query", ["threshold=0", "threshold=1", "threshold=x", "threshold=nan", "objects=some"])
-def test_a_bad_parameter_gets_one_line(query: str, start: Start, clip: Path) -> None:
-    client = start(stand_ins.quick)
+def test_a_bad_parameter_gets_one_line(query: str, client: TestClient, clip: Path) -> None:
     job = wait(client, submit(client, clip))
     response = client.get(f"/v1/jobs/{job['id']}/results/masks?{query}")
     assert response.status_code == 422

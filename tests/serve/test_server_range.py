@@ -7,8 +7,7 @@ from pathlib import Path
 import av
 import numpy as np
 import pytest
-import stand_ins
-from serving import Start, as_files, encode, encode_with_tone, gray, unzip, wait
+from serving import Start, TestClient, as_files, encode, encode_with_tone, gray, unzip, wait
 
 from isomer.media.images.files import encode_image
 from isomer.pipeline import segment_video
@@ -24,8 +23,7 @@ def check_tone(path: Path) -> None:
     assert (times[0], times[-1]) == (pytest.approx(1.0, abs=0.05), pytest.approx(2.0, abs=0.05))
 
 
-def test_a_time_range_of_a_video_is_segmented(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+def test_a_time_range_of_a_video_is_segmented(client: TestClient, tmp_path: Path) -> None:
     with encode_with_tone(tmp_path / "bar.mp4").open("rb") as content:
         response = client.post("/v1/jobs?start=1&end=3", files={"video": ("bar.mp4", content)})
     job = wait(client, response.json())
@@ -46,8 +44,7 @@ def test_a_time_range_of_a_video_is_segmented(start: Start, tmp_path: Path) -> N
         check_tone(path)
 
 
-def test_uploaded_frames_get_the_requested_frame_rate(start: Start) -> None:
-    client = start(stand_ins.segment_bright)
+def test_uploaded_frames_get_the_requested_frame_rate(client: TestClient) -> None:
     frames = [("frames", (f"{i}.png", encode_image(np.full((32, 48, 3), 60 * i, np.uint8)))) for i in range(3)]
     job = wait(client, client.post("/v1/jobs?fps=30000/1001", files=frames).json())
     assert (job["state"], job["fps"]) == ("done", pytest.approx(30000 / 1001))
@@ -81,8 +78,7 @@ def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
         ("crop=1,2,3", "crop=1,2,3: must be X,Y,W,H"),
     ],
 )
-def test_an_invalid_range_rate_or_crop_is_refused(start: Start, clip: Path, query: str, reason: str) -> None:
-    client = start(stand_ins.segment_bright)
+def test_an_invalid_range_rate_or_crop_is_refused(client: TestClient, clip: Path, query: str, reason: str) -> None:
     with clip.open("rb") as content:
         response = client.post(f"/v1/jobs?{query}", files={"video": ("clip.mp4", content)})
     job = response.json()

@@ -14,6 +14,7 @@ import pytest
 import stand_ins
 from serving import (
     Start,
+    TestClient,
     encode,
     job_folders,
     moving_square,
@@ -143,7 +144,7 @@ def test_frames_that_grow_midway_are_refused(start: Start, tmp_path: Path, size:
     parts = [encode(tmp_path / "small.ts"), encode(tmp_path / "large.ts", size=size)]
     growing_video = tmp_path / "grows.ts"
     growing_video.write_bytes(b"".join(part.read_bytes() for part in parts))
-    client = start(pixels=96 * 64)
+    client = start(stand_ins.segment_bright, pixels=96 * 64)
     job = wait(client, submit(client, growing_video))
     assert (job["state"], job["error"]) == (
         "failed",
@@ -158,7 +159,7 @@ def test_a_header_with_too_few_frames_is_no_way_around_the_limit(start: Start, t
     for header, offset in ((b"avih", 24), (b"strh", 40)):
         struct.pack_into("<I", content, content.index(header) + offset, 3)
     path.write_bytes(content)
-    client = start(frames=5)
+    client = start(stand_ins.segment_bright, frames=5)
     job = wait(client, submit(client, path))
     assert (job["state"], job["error"].startswith("video: more than 5 frames")) == ("failed", True)
 
@@ -209,8 +210,7 @@ def test_an_unknown_quality_is_refused(start: Start, clip: Path, tmp_path: Path)
         ("a" * 200 + ".mp4", "a" * 100 + "…" + "a" * 15 + ".mp4"),
     ],
 )
-def test_names_of_uploads_are_displayed(start: Start, clip: Path, sent_name: str, displayed_name: str) -> None:
-    client = start(stand_ins.segment_bright)
+def test_names_of_uploads_are_displayed(client: TestClient, clip: Path, sent_name: str, displayed_name: str) -> None:
     form = b'--x\r\nContent-Disposition: form-data; name="video"; filename="%s"\r\n\r\n%s\r\n--x--\r\n'
     headers = {"Content-Type": "multipart/form-data; boundary=x"}
     response = client.post("/v1/jobs", content=form % (sent_name.encode(), clip.read_bytes()), headers=headers)

@@ -27,8 +27,8 @@ BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.
 @pytest.mark.usefixtures("unrounded")
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
     pytest.importorskip("torch")
-    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 3)
-    options = {"size": 320, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "appearance": 0}
+    frames = SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3)
+    options = {"size": 192, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "appearance": 0}
     expected = [r.probability for r in Segmenter(model, backend="torch", device="cpu", **options)(frames)]
     for backend in ("openvino", "onnx"):
         pytest.importorskip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])
@@ -43,11 +43,11 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
 @pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if find_int8_graph(name)])
 def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("openvino")
-    frames = SceneSource(draw_scene(np.random.default_rng(3), (428, 240)), 3)
+    frames = SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3)
 
     def maps(machine: str, **options: str) -> np.ndarray:
         monkeypatch.setattr("platform.machine", lambda: machine)
-        segmenter = Segmenter(model, size=320, key_interval=1, edges="map", **options)
+        segmenter = Segmenter(model, size=192, key_interval=1, edges="map", **options)
         return np.stack([result.probability for result in segmenter(frames)])
 
     expected, actual = maps("x86_64", backend="openvino", precision="float"), maps("x86_64", backend="openvino")
