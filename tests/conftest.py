@@ -125,7 +125,7 @@ def load_once() -> Iterator[dict[str, object]]:
 
     replacements = {
         "isomer.runtime.openvino._load": (load, load_main_network),
-        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(24)(openvino._compile)),
+        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
         "isomer.runtime.network._load_in_openvino": (network._load_in_openvino, cache(network._load_in_openvino)),
     }
     with pytest.MonkeyPatch.context() as patch:

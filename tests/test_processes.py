@@ -86,7 +86,9 @@ def test_workers_remove_partial_files_after_a_signal(tmp_path: Path) -> None:
     assert list(tmp_path.glob("*/*")) == []
 
 
-@pytest.mark.parametrize("script", [POOL_SCRIPT, LOADER_SCRIPT], ids=["pool", "training"])
+@pytest.mark.parametrize(
+    "script", [POOL_SCRIPT, pytest.param(LOADER_SCRIPT, marks=pytest.mark.slow)], ids=["pool", "training"]
+)
 def test_workers_exit_when_the_parent_is_killed(tmp_path: Path, script: str) -> None:
     """The output is closed when the last worker has exited."""
     (tmp_path / "script.py").write_text(script)
@@ -97,6 +99,7 @@ def test_workers_exit_when_the_parent_is_killed(tmp_path: Path, script: str) -> 
         assert parent.communicate() == ("", None)
 
 
+@pytest.mark.slow
 def test_python_exits_without_waiting_for_training_workers(tmp_path: Path) -> None:
     """After an unexpected error, the traceback still refers to the loader."""
     script = (

@@ -36,6 +36,7 @@ def test_threads_can_share_a_network():
         np.testing.assert_array_equal(list(pool.map(decode, positions)), list(map(decode, positions)))
 
 
+@pytest.mark.slow
 def test_converted_modules_track_like_transformers():
     torch, transformers = pytest.importorskip("torch"), pytest.importorskip("transformers")
     from isomer.recipes import sam2 as parts

@@ -46,6 +46,7 @@ def test_the_last_result_is_often_missing_or_wrong():
     assert np.abs(inputs).max() <= 1 + 1e-6
 
 
+@pytest.mark.slow
 def test_the_rough_map_of_an_image_shows_its_object():
     image, mask = draw_scene(np.random.default_rng(0), (256, 144)).render(0)
     assert 0.5 < iou(ImagePredictor(np.random.default_rng(0))(image, mask).rough, mask) < 1

@@ -59,6 +59,7 @@ def published_block(tokens: torch.Tensor, tensors: dict[str, torch.Tensor], bloc
     return tokens + scale2 * layer("mlp.fc2", torch.nn.functional.gelu(layer("mlp.fc1", norm("norm2", tokens))))
 
 
+@pytest.mark.slow
 def test_features_are_those_of_the_published_blocks() -> None:
     torch.manual_seed(0)
     tensors = draw_published_tensors()

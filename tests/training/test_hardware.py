@@ -16,6 +16,7 @@ from isomer.training.config import load_config
 from isomer.training.samples import collate
 
 
+@pytest.mark.slow
 def test_worker_batches_need_no_shared_memory(config_file: Path) -> None:
     """A limit on the file size simulates a small /dev/shm."""
     resource = pytest.importorskip("resource", reason="needs limits of processes")
