@@ -70,7 +70,7 @@ def pytest_collection() -> Generator[None, object, object]:
 
 @pytest.fixture(scope="module", autouse=True)
 def frozen_survivors() -> Iterator[None]:
-    """Spare it also what the tests of a file leave in caches and imports."""
+    """Spare the garbage collector what the tests of a file leave in caches and imports."""
     yield
     gc.collect()
     gc.freeze()

@@ -167,7 +167,7 @@ def _load(runtime: Runtime) -> NetworkFunction:
     return load_network("edges", runtime, threads=max(usable_cores() // 4, 1))
 
 
-_load_once = cache(_load)  # not for all: videos in several threads would wait for each other
+_load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network
 
 
 def _create_batch() -> Inputs:
