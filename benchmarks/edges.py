@@ -30,6 +30,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.cli.main import main as run_command
+from isomer.errors import InputError
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import EDGES
@@ -43,6 +44,14 @@ _NEAR = 8  # pixels from the true outline
 _SPOTS = 60  # a spot is wrong if it holds a disk of the frame's height divided by this
 _PEER_SIDE = 512  # longer side at which the peer runs, as its authors recommend
 _CLOSE_UP, _ZOOM = 200, 2  # side of a close-up in pixels of the clip, and its enlargement
+
+
+def find_clips(folder: Path) -> list[Path]:
+    """Return the clips of a folder that have true alpha."""
+    clips = [clip for clip in sorted(folder.glob("*.mp4")) if clip.with_suffix(".alpha.mkv").exists()]
+    if not clips:
+        raise InputError(f"{folder}: no such clips; give a folder with NAME.mp4 and NAME.alpha.mkv")
+    return clips
 
 
 def run_isomer(options: str, clip: Path) -> Iterator[Image]:
@@ -145,9 +154,10 @@ def main() -> None:
     parser.add_argument("--sheet", type=Path, help="image file for the enlarged edges")
     parser.add_argument("--mattes", type=Path, help="folder of photographs with true alpha")
     arguments = parser.parse_args()
-    clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.with_suffix(".alpha.mkv").exists()]
-    if not clips:
-        parser.error(f"{arguments.folder}: no such clips; give a folder with NAME.mp4 and NAME.alpha.mkv")
+    try:
+        clips = find_clips(arguments.folder)
+    except InputError as error:
+        parser.error(str(error))
     methods = {options or "default": partial(run_isomer, options) for options in arguments.run or ("", "--edges matte")}
     peer = {"RobustVideoMatting": partial(run_peer, arguments.peer)} if arguments.peer else {}
     score_clips(clips, methods | peer, arguments.sheet)

@@ -22,6 +22,8 @@ from typing import NamedTuple
 
 from isomer.media import open_frames
 
+ISOMER = (sys.executable, "-m", "isomer")
+"""The command of this installation."""
 _FFMPEG = "ffmpeg -v error -y"
 PEERS = {
     "transcode": f"{_FFMPEG} -i {{video}} -c:v libx264 -preset superfast {{out}}.mp4",
@@ -72,7 +74,10 @@ def measure_command(command: list[str]) -> CommandRun:
     process = subprocess.Popen(command)
     _, status, usage = os.wait4(process.pid, 0)
     seconds = time.perf_counter() - start
-    if status:
+    process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode == 2:  # bad input, which the command has reported
+        sys.exit(2)
+    if process.returncode:
         sys.exit(f"failed: {shlex.join(command)}")
     return CommandRun(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
@@ -94,16 +99,20 @@ def join_clips(clips: list[Path], frames: int, size: str, path: Path) -> None:
     subprocess.run([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", path], check=True)
 
 
+def job_arguments(job: Job, paths: dict[str, object]) -> list[str]:
+    """Return the arguments of `isomer` for a job; `paths` fills them in."""
+    words = [word.format(**paths) for word in job.arguments.split()]
+    return ["segment", str(paths["video"]), "-q", "--overwrite", *words, "--quality", job.quality]
+
+
 def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
     """Return the cells of a job's row; `paths` fills in the commands."""
     if not job.peer:
-        command = [sys.executable, "-m", "isomer", "live", str(paths["video"]), "--overwrite"]
+        command = [*ISOMER, "live", str(paths["video"]), "--overwrite"]
         command += [word.format(**paths) for word in job.arguments.split()]
         return subprocess.run(command, check=True, capture_output=True, text=True).stdout.partition("; wrote")[0]
     peer = "transcode" if job.peer == "MediaPipe" and not paths["mediapipe"] else job.peer
-    ours, theirs = ([word.format(**paths) for word in line.split()] for line in (job.arguments, PEERS[peer]))
-    ours = [sys.executable, "-m", "isomer", "segment", str(paths["video"]), "-q", "--overwrite", *ours]
-    ours += ["--quality", job.quality]
+    ours, theirs = [*ISOMER, *job_arguments(job, paths)], [word.format(**paths) for word in PEERS[peer].split()]
     if job.quality not in _compiled:
         measure_command([*ours, "--end", "2"])
         _compiled.add(job.quality)

@@ -1,0 +1,243 @@
+"""Check the scores and times that no release may fall below.
+
+    python benchmarks/floors.py DATA [--qualities NAME ...] [--sets NAME ...] [--against COMMAND] [--outputs FOLDER]
+
+DATA has the folders `whole`, `everyday`, `davis-dev` and `alpha`. A score holds if it is worse than its floor by at
+most 0.5, or by 3 in *flawed*. With `--against`, the command of an installation of version 0.4.0, the two limits on
+processor time are checked too, as the set `time`. The exit code is 1 if a floor or a limit is broken.
+"""
+
+from __future__ import annotations
+
+import argparse
+import shlex
+import shutil
+import sys
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
+from statistics import fmean, median
+from typing import NamedTuple
+
+import cv2
+import edges
+import everyday
+import numpy as np
+import speed
+import whole
+
+from isomer.errors import InputError
+from isomer.evaluate import evaluate_zvos
+
+QUALITIES = {
+    "default": [],
+    "best": ["--quality", "best"],
+    "fast": ["--quality", "fast"],
+    "commercial": ["--commercial"],
+}
+"""Options of `isomer segment`, by the name of a row of `FLOORS`."""
+
+FLOORS = {
+    "default": {
+        "whole": {"J": 93.5, "flawed": 30, "pops": 4.4},
+        "everyday": {"J": 93.7},
+        "davis-dev": {"J&F": 87.3},
+        "alpha": {"edge": 9.7, "flicker": 10.7},
+    },
+    "best": {
+        "whole": {"J": 93.5, "flawed": 30, "pops": 4.4},
+        "everyday": {"J": 95.1},
+        "davis-dev": {"J&F": 90.1},
+        "alpha": {"edge": 8.9, "flicker": 9.5},
+    },
+    "fast": {
+        "whole": {"J": 88.9, "flawed": 58, "pops": 18.6},
+        "everyday": {"J": 92.2},
+        "davis-dev": {"J&F": 82.7},
+    },
+    # Those of the default, but 2 lower in J and J&F as long as the default has other weights.
+    "commercial": {
+        "whole": {"J": 91.5, "flawed": 30, "pops": 4.4},
+        "everyday": {"J": 91.7},
+        "davis-dev": {"J&F": 85.3},
+        "alpha": {"edge": 9.7, "flicker": 10.7},
+    },
+}
+"""Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""
+
+TIME_LIMITS = {"default": 3.0, "fast": 1.0}
+"""Processor time as a multiple of that of 0.4.0: the default on `whole`, `fast` for the presenter over a photograph."""
+
+_FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
+_HIGHER_IS_BETTER = ("J", "J&F")
+_TOLERANCE, _FLAWED_TOLERANCE = 0.5, 3.0  # points
+_PRESENTER, _PRESENTER_FRAMES, _PRESENTER_PAIRS = Path("everyday", "talk-plants.mp4"), 288, 3
+
+
+class Check(NamedTuple):
+    """A measured value beside its floor or limit."""
+
+    quality: str
+    dataset: str
+    measure: str
+    value: float
+    floor: float
+    tolerance: float
+
+    @property
+    def is_broken(self) -> bool:
+        """Whether the value is worse than the floor by more than the tolerance, or is not a number."""
+        loss = self.floor - self.value if self.measure in _HIGHER_IS_BETTER else self.value - self.floor
+        return not round(loss, 6) <= self.tolerance
+
+
+def score_whole(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the scores of `whole.py`."""
+    scores = []
+    for video in whole.find_videos(folder):
+        whole.segment(video, outputs / video.stem, options)
+        scores.append(whole.score(video, outputs / video.stem)[0])
+    return dict(zip(("J", "flawed", "pops"), whole.average(scores), strict=True))
+
+
+def score_everyday(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the J of `everyday.py`."""
+    clips = whole.find_videos(folder)
+    return {"J": 100 * fmean(everyday.score(clip, everyday.segment(clip, options)).j for clip in clips)}
+
+
+def score_davis(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the J&F of `isomer predict` with the official protocol."""
+    speed.measure_command([*speed.ISOMER, "predict", str(folder), "-q", "-o", str(outputs), *options])
+    [method] = evaluate_zvos(outputs, folder).methods.values()
+    return {"J&F": 50 * (method.mean["J-mean"] + method.mean["F-mean"])}
+
+
+def score_alpha(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the errors of `edges.py`."""
+    rows = []
+    for clip in edges.find_clips(folder):
+        alphas = (cutout[..., 3] for cutout in edges.run_isomer(shlex.join(options), clip))
+        rows.append(edges.score(alphas, edges.read_truth(clip)))
+    edge, flicker, _ = np.mean(rows, 0)
+    return {"edge": float(edge), "flicker": float(flicker)}
+
+
+SETS: dict[str, Callable[[Path, list[str], Path], dict[str, float]]] = {
+    "whole": score_whole,
+    "everyday": score_everyday,
+    "davis-dev": score_davis,
+    "alpha": score_alpha,
+}
+"""Functions from the folder of a set, options and a folder for outputs to the scores by measure."""
+
+
+def _warm_up(program: Sequence[str], video: Path, options: Sequence[str]) -> None:
+    """Run a program on two frames, so that the timed run finds its compiled networks in the cache."""
+    with tempfile.TemporaryDirectory() as folder:
+        whole.segment(video, Path(folder, "mattes"), [*options, "--end", "2"], program)
+
+
+def time_whole(data: Path, other: Sequence[str], outputs: Path) -> float:
+    """Return the processor time of the default on `whole`, as a multiple of that of another program."""
+    programs = {outputs / "default" / "whole": speed.ISOMER, outputs / "against" / "whole": other}
+    seconds = dict.fromkeys(programs, 0.0)
+    for video in whole.find_videos(data / "whole"):
+        # The speed of a machine varies, so a time counts only beside that of the other program from the same minutes.
+        is_paired = all((folder / f"{video.stem}.json").exists() for folder in programs)
+        for folder, program in programs.items():
+            if not is_paired:
+                shutil.rmtree(folder / video.stem, ignore_errors=True)
+                _warm_up(program, video, [])
+            run = whole.segment(video, folder / video.stem, [], program)
+            assert run is not None
+            seconds[folder] += run.cpu_seconds
+    ours, theirs = seconds.values()
+    return ours / theirs
+
+
+def time_presenter(data: Path, other: Sequence[str], outputs: Path) -> float:
+    """Return the processor time of the job `fast` of `speed.py`, as a multiple of that of another program."""
+    job = speed.JOBS["fast"]
+    with tempfile.TemporaryDirectory() as folder:
+        video, photo = Path(folder, "presenter.mp4"), Path(folder, "photo.jpg")
+        speed.join_clips([data / _PRESENTER], _PRESENTER_FRAMES, job.size, video)
+        cv2.imwrite(str(photo), next(whole.read_images(video)))  # the time does not depend on what it shows
+        arguments = speed.job_arguments(job, {"video": video, "photo": photo, "out": Path(folder, "out")})
+        commands = [[*program, *arguments] for program in (speed.ISOMER, other)]
+        for command in commands:
+            speed.measure_command([*command, "--end", "2"])
+        pairs = [[speed.measure_command(command).cpu_seconds for command in commands] for _ in range(_PRESENTER_PAIRS)]
+    return median(ours / theirs for ours, theirs in pairs)
+
+
+def run_checks(
+    data: Path, qualities: Sequence[str], sets: Sequence[str], other: Sequence[str], outputs: Path
+) -> Iterator[Check]:
+    """Measure, and yield each check as soon as its value is known."""
+    for quality in qualities:
+        if "time" in sets and quality in TIME_LIMITS:  # first, because `whole` can then reuse its mattes
+            ratio = (time_whole if quality == "default" else time_presenter)(data, other, outputs)
+            yield Check(quality, "time", "times the other version", ratio, TIME_LIMITS[quality], 0.0)
+        for name, floors in FLOORS[quality].items():
+            if name in sets:
+                options = QUALITIES[quality] + _FURTHER_OPTIONS.get((quality, name), [])
+                scores = SETS[name](data / name, options, outputs / quality / name)
+                for measure, floor in floors.items():
+                    tolerance = _FLAWED_TOLERANCE if measure == "flawed" else _TOLERANCE
+                    yield Check(quality, name, measure, scores[measure], floor, tolerance)
+
+
+def check_input(data: Path, qualities: Sequence[str], sets: Sequence[str], other: Sequence[str]) -> None:
+    """Raise `InputError` for what is missing, before hours of measuring."""
+    paths = [Path(name) for name in sets if any(name in FLOORS[quality] for quality in qualities)]
+    if "time" in sets:
+        if not other or not shutil.which(other[0]):
+            raise InputError(
+                "--against: no such command; give that of an installation of 0.4.0, such as old/bin/isomer"
+            )
+        paths += [path for quality, path in (("default", Path("whole")), ("fast", _PRESENTER)) if quality in qualities]
+    if not paths:
+        raise InputError(f"--sets: no floors there for {', '.join(qualities)}; choose other sets or qualities")
+    for path in paths:
+        if not (data / path).exists():
+            raise InputError(f"{data / path}: not found; give a folder with it, or choose other --sets")
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Print a row for each floor and return the exit code."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("data", type=Path, help="folder of the sets")
+    parser.add_argument("--qualities", nargs="+", choices=QUALITIES, default=list(QUALITIES), help="check only these")
+    parser.add_argument("--sets", nargs="+", choices=[*SETS, "time"], help="check only these")
+    parser.add_argument("--against", type=shlex.split, default=[], metavar="COMMAND", help="`isomer` of version 0.4.0")
+    parser.add_argument(
+        "--outputs", type=Path, metavar="FOLDER", help="keep those of `whole` and `davis-dev` here, and reuse them"
+    )
+    arguments = parser.parse_args(argv)
+    sets = arguments.sets or [*SETS, *(["time"] if arguments.against else [])]
+    checks = []
+    try:
+        check_input(arguments.data, arguments.qualities, sets, arguments.against)
+        print("| quality | set | measure | measured | floor | |\n|" + " --- |" * 6, flush=True)
+        with tempfile.TemporaryDirectory() as temporary:
+            outputs = arguments.outputs or Path(temporary)
+            for check in run_checks(arguments.data, arguments.qualities, sets, arguments.against, outputs):
+                checks.append(check)
+                cells = (
+                    *check[:3],
+                    f"{check.value:.2f}",
+                    f"{check.floor:g}",
+                    "**broken**" if check.is_broken else "holds",
+                )
+                print(f"| {' | '.join(cells)} |", flush=True)
+    except InputError as error:
+        print(error, file=sys.stderr)
+        return 2
+    broken = sum(check.is_broken for check in checks)
+    print(f"\nBroken: {broken} of {len(checks)}.", *([] if "time" in sets else ["Processor time was not checked."]))
+    return 1 if broken else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,284 @@
+"""Accuracy, steadiness, time and memory of `isomer segment` on whole videos, and sheets to look at.
+
+    python benchmarks/whole.py FOLDER [--videos NAME ...] [--mattes FOLDER] [--sheet sheet.jpg]
+        [--composites FOLDER --photo PHOTO] [OPTIONS OF isomer segment]
+
+The folder has each video as `NAME.mp4` and its true masks as `NAME/<frame index>.png`, in which 255 must be kept, 0
+must not, and 128 may be. The measures are in percent:
+
+* *J* is the mean over the frames with a true mask,
+* *flawed* the share of those in which a missing or an extra region holds a disk of 1.5 % of the diagonal: a hand, but
+  not an outline,
+* *pops* the share of all frames in which a disk of 1 % of the diagonal appears or vanishes, although the image has not
+  changed there.
+
+A video is *clean* if no frame is flawed and pops are at most 1. Each video runs in a new process, whose time includes
+its start. The sheet shows the three worst frames and the largest pop of each video, with missing or vanished pixels in
+blue and extra or new ones in red.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import shlex
+import sys
+import tempfile
+from collections.abc import Iterator, Sequence
+from itertools import islice, pairwise
+from pathlib import Path
+from statistics import fmean
+from typing import Any, NamedTuple
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+from speed import ISOMER, CommandRun, measure_command
+
+from isomer.errors import InputError
+from isomer.media.images.files import read_gray, read_image
+
+Image = NDArray[Any]
+"""uint8 [H, W, 3] in OpenCV's order, BGR."""
+Mask = NDArray[np.bool_]
+
+_FLAW, _POP = 0.015, 0.01  # diameter of the disk that a flaw and a pop hold, as a fraction of the diagonal
+_MAX_CHANGE = 10  # gray levels by which a pixel differs from its source in the frame before, if it has not changed
+_MAX_CLEAN_POPS = 1.0  # percent of the frames
+_WORST_FRAMES = 3  # of each video on the sheet
+_COMPOSITE_STEP = 10  # frames from one composite to the next
+_TILE = (400, 240)  # largest size of a frame on a sheet, as (width, height)
+_SHEET_WIDTH = 2000  # pixels that a row of composites fills at most
+_LINE = 16  # height of a label in pixels
+_BLUE, _RED = (255, 90, 40), (40, 40, 255)
+
+
+class Difference(NamedTuple):
+    """The pixels that the mask of a frame lacks or has in excess, compared with the true mask or the frame before."""
+
+    frame: int
+    missing: Mask
+    extra: Mask
+    thickness: float  # diameter of the largest disk in them, as a fraction of the diagonal
+
+
+class Scores(NamedTuple):
+    """Scores of a video, or their means, in percent."""
+
+    j: float
+    flawed: float
+    pops: float
+
+    @property
+    def is_clean(self) -> bool:
+        """Whether the video could be delivered as it is."""
+        return self.flawed == 0 and self.pops <= _MAX_CLEAN_POPS
+
+
+def find_videos(folder: Path, names: Sequence[str] = ()) -> list[Path]:
+    """Return the videos of a folder that have true masks, or those of them with the given names."""
+    videos = {path.stem: path for path in sorted(folder.glob("*.mp4")) if any(path.with_suffix("").glob("*.png"))}
+    if not videos:
+        raise InputError(f"{folder}: no videos with true masks; give a folder with NAME.mp4 and NAME/00000.png")
+    if unknown := [name for name in names if name not in videos]:
+        raise InputError(f"{', '.join(unknown)}: no such video; choose from {', '.join(videos)}")
+    return [videos[name] for name in names or videos]
+
+
+def segment(video: Path, mattes: Path, options: Sequence[str], program: Sequence[str] = ISOMER) -> CommandRun | None:
+    """Write the mattes of a video into a folder, unless it exists.
+
+    Returns:
+        Time and memory of the run that wrote the mattes, which are saved beside the folder. None if they were written
+        by another program.
+    """
+    record = mattes.with_name(f"{mattes.name}.json")
+    if not mattes.exists():
+        mattes.parent.mkdir(parents=True, exist_ok=True)
+        run = measure_command(
+            [*program, "segment", str(video), "-q", "--format", "mattes", "-o", str(mattes), *options]
+        )
+        record.write_text(json.dumps({"options": list(options), **run._asdict()}))
+    if not record.exists():
+        return None
+    values = json.loads(record.read_text())
+    if (earlier := values.pop("options")) != list(options):
+        raise InputError(
+            f"{mattes}: contains mattes made with {shlex.join(earlier) or 'no options'}; use another folder"
+        )
+    return CommandRun(**values)
+
+
+def read_images(video: Path) -> Iterator[Image]:
+    """Yield the frames of a video, decoded by OpenCV so that the measure does not change with the measured program."""
+    capture = cv2.VideoCapture(str(video))
+    while (image := capture.read()[1]) is not None:
+        yield image
+
+
+def measure_thickness(region: Mask) -> float:
+    """Return the diameter of the largest disk in a mask, as a fraction of the diagonal."""
+    distances = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, 3)
+    return 2 * float(distances.max()) / float(np.hypot(*region.shape))
+
+
+def compare_with_truth(video: Path, masks: Sequence[Mask]) -> Iterator[tuple[float, Difference]]:
+    """Yield J and the wrong pixels of each frame that has a true mask."""
+    for path in sorted(video.with_suffix("").glob("*.png")):
+        index, truth = int(path.stem), read_gray(path)
+        missing, extra = (truth == 255) & ~masks[index], (truth == 0) & masks[index]
+        j = 1 - np.count_nonzero(missing | extra) / (np.count_nonzero((truth == 255) | extra) or 1)
+        yield float(j), Difference(index, missing, extra, max(measure_thickness(missing), measure_thickness(extra)))
+
+
+def find_pops(video: Path, masks: Sequence[Mask]) -> Iterator[Difference]:
+    """Yield the changes of the mask that neither motion nor a change of the image explains."""
+    flow = cv2.DISOpticalFlow.create(cv2.DISOPTICAL_FLOW_PRESET_FAST)
+    rows, columns = np.indices(masks[0].shape, np.float32)
+    images = (cv2.blur(image, (3, 3)) for image in read_images(video))
+    for index, (previous, image) in enumerate(pairwise(images), 1):
+        mask, is_changed = masks[index], masks[index] != masks[index - 1]
+        if measure_thickness(is_changed) <= _POP:  # a pop is a part of these pixels, so the flow is not needed
+            continue
+        gray, previous_gray = (cv2.cvtColor(colors, cv2.COLOR_BGR2GRAY) for colors in (image, previous))
+        backward = flow.calc(gray, previous_gray, None)  # type: ignore[call-overload]
+        x, y = columns + backward[..., 0], rows + backward[..., 1]
+        change = cv2.absdiff(image, cv2.remap(previous, x, y, cv2.INTER_LINEAR)).max(axis=2)
+        moved = cv2.remap(masks[index - 1].view(np.uint8), x, y, cv2.INTER_NEAREST) > 0
+        popped = is_changed & (mask != moved) & (cv2.blur(change, (5, 5)) < _MAX_CHANGE)
+        if (thickness := measure_thickness(popped)) > _POP:
+            yield Difference(index, popped & ~mask, popped & mask, thickness)
+
+
+def score(video: Path, mattes: Path) -> tuple[Scores, Image]:
+    """Return the scores of the mattes of a video, and its row of the sheet."""
+    masks = [read_gray(path) > 127 for path in sorted(mattes.rglob("*.png"))]
+    sizes = [image.shape[:2] for image in read_images(video)]
+    if [mask.shape for mask in masks] != sizes or len(sizes) < 2:
+        raise InputError(f"{mattes}: must have one matte of the same size for each frame of {video}; remove the folder")
+    j, errors = zip(*compare_with_truth(video, masks), strict=True)
+    pops = list(find_pops(video, masks))
+    flawed = fmean(error.thickness > _FLAW for error in errors)
+    scores = Scores(100 * fmean(j), 100 * flawed, 100 * len(pops) / (len(masks) - 1))
+
+    shown = [("frame", error) for error in _thickest(errors, _WORST_FRAMES)]
+    shown += [("pop at", pop) for pop in _thickest(pops, 1)]
+    indices = {difference.frame for _, difference in shown}
+    images = {index: image for index, image in enumerate(read_images(video)) if index in indices}
+    tiles = [
+        _label(_tint(images[difference.frame], masks[difference.frame], difference), f"{kind} {difference.frame}")
+        for kind, difference in shown
+    ]
+    return scores, _label(np.hstack([_pad(tile, _TILE[0]) for tile in tiles]), video.stem, line=2)
+
+
+def average(scores: Sequence[Scores]) -> Scores:
+    """Return the means over videos."""
+    return Scores(*map(fmean, zip(*scores, strict=True)))
+
+
+def draw_composites(video: Path, mattes: Path, photo: Image) -> Image:
+    """Return a sheet with every tenth frame of a video over a photograph."""
+    frames = enumerate(zip(read_images(video), sorted(mattes.rglob("*.png")), strict=True))
+    tiles = []
+    for index, (image, path) in islice(frames, 0, None, _COMPOSITE_STEP):
+        alpha = read_gray(path)[..., None] / 255
+        composite = alpha * image + (1 - alpha) * cv2.resize(photo, image.shape[1::-1], interpolation=cv2.INTER_AREA)
+        tiles.append(_label(_shrink(composite.round().astype(np.uint8)), str(index)))
+    columns = _SHEET_WIDTH // tiles[0].shape[1]
+    return _stack([np.hstack(tiles[start : start + columns]) for start in range(0, len(tiles), columns)])
+
+
+def _thickest(differences: Sequence[Difference], count: int) -> list[Difference]:
+    return sorted(differences, key=lambda difference: -difference.thickness)[:count]
+
+
+def _tint(image: Image, mask: Mask, difference: Difference) -> Image:
+    """Return a tile in which the background is dark and the differing pixels are tinted."""
+    tinted = np.where(mask[..., None], image, image // 3)
+    for pixels, color in (difference.missing, _BLUE), (difference.extra, _RED):
+        tinted[pixels] = 0.4 * image[pixels] + 0.6 * np.array(color)
+    return _shrink(tinted)
+
+
+def _shrink(image: Image) -> Image:
+    scale = min(_TILE[0] / image.shape[1], _TILE[1] / image.shape[0])
+    return cv2.resize(image, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
+
+
+def _label(image: Image, text: str, line: int = 1) -> Image:
+    width = cv2.getTextSize(text, cv2.FONT_HERSHEY_PLAIN, 1, 1)[0][0]
+    image[_LINE * (line - 1) : _LINE * line, : width + 6] = 0
+    return cv2.putText(image, text, (3, _LINE * line - 4), cv2.FONT_HERSHEY_PLAIN, 1, (255, 255, 255))
+
+
+def _pad(image: Image, width: int) -> Image:
+    return np.pad(image, ((0, 0), (0, width - image.shape[1]), (0, 0)))
+
+
+def _stack(rows: Sequence[Image]) -> Image:
+    width = max(row.shape[1] for row in rows)
+    return np.vstack([_pad(row, width) for row in rows])
+
+
+def _write(path: Path, image: Image) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(cv2.imencode(path.suffix, image)[1].tobytes())
+
+
+def _print_row(name: str, scores: Scores, clean: str, runs: Sequence[CommandRun | None]) -> None:
+    """Print scores, mean processor time and highest peak of memory; the last two only if all runs were measured."""
+    measured, cost = [run for run in runs if run], " | "
+    if len(measured) == len(runs):
+        cost = f"{fmean(run.cpu_seconds for run in measured):.1f} | {max(run.peak_mb for run in measured):.0f}"
+    print(f"| {name} | {scores.j:.1f} | {scores.flawed:.0f} | {scores.pops:.1f} | {clean} | {cost} |", flush=True)
+
+
+def measure_videos(arguments: argparse.Namespace, options: Sequence[str], folder: Path) -> None:
+    """Print the table and write the sheets; `folder` takes the mattes."""
+    videos = find_videos(arguments.folder, arguments.videos)
+    if bool(arguments.composites) != bool(arguments.photo):
+        raise InputError("--composites and --photo: one needs the other; give both")
+    if arguments.sheet and not cv2.haveImageWriter(str(arguments.sheet)):
+        raise InputError(f"{arguments.sheet}: not the name of an image; end it with .jpg or .png")
+    photo = cv2.cvtColor(read_image(arguments.photo), cv2.COLOR_RGB2BGR) if arguments.photo else None
+
+    print("| video | J | flawed | pops | clean | processor s | peak MB |\n|" + " --- |" * 7, flush=True)
+    runs, all_scores, rows = [], [], []
+    for video in videos:
+        mattes = folder / video.stem
+        runs.append(segment(video, mattes, options))
+        scores, row = score(video, mattes)
+        all_scores.append(scores)
+        rows.append(row)
+        _print_row(video.stem, scores, "yes" if scores.is_clean else "", runs[-1:])
+        if photo is not None:
+            _write(arguments.composites / f"{video.stem}.jpg", draw_composites(video, mattes, photo))
+    clean = f"{sum(scores.is_clean for scores in all_scores)} of {len(videos)}"
+    _print_row("**all**", average(all_scores), clean, runs)
+    if arguments.sheet:
+        _write(arguments.sheet, _stack(rows))
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Measure the videos and return the exit code."""
+    formatter = argparse.RawDescriptionHelpFormatter
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=formatter, allow_abbrev=False)
+    parser.add_argument("folder", type=Path, help="videos with their true masks")
+    parser.add_argument("--videos", nargs="+", default=[], metavar="NAME", help="measure only these videos")
+    parser.add_argument("--mattes", type=Path, metavar="FOLDER", help="keep the mattes here, and reuse those in it")
+    parser.add_argument("--sheet", type=Path, help="image file for the worst frames")
+    parser.add_argument("--composites", type=Path, metavar="FOLDER", help="write sheets of every tenth frame here")
+    parser.add_argument("--photo", type=Path, help="background of the composites")
+    arguments, options = parser.parse_known_args(argv)
+    try:
+        with tempfile.TemporaryDirectory() as temporary:
+            measure_videos(arguments, options, arguments.mattes or Path(temporary))
+    except InputError as error:
+        print(error, file=sys.stderr)
+        return 2
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
