@@ -89,6 +89,23 @@ def test_folders_import_only_allowed_folders(folder: str) -> None:
     assert {file: imported - allowed for file, imported in imports.items() if imported - allowed} == {}
 
 
+def test_legacy_code_imports_no_stage_that_may_change() -> None:
+    """Stored corrections keep their masks only if tuning a stage does not reach the code that replays them."""
+    modules = {
+        str(node.module).removeprefix("isomer.")
+        for file in (HOME / "_legacy").rglob("*.py")
+        if file.parent.name != "aliases"
+        for node in ast.walk(parse(file))
+        if isinstance(node, ast.ImportFrom)
+    }
+    assert {name for name in modules if name.split(".")[0] in ("flow", "objects", "segment", "tracking")} <= {
+        *("flow", "flow.dis", "flow.estimator", "flow.warp"),  # OpenCV's operations
+        *("flow.correspondence", "objects.corrections", "objects.tracked_object", "objects.video_objects"),  # data
+        "flow.cuts",  # only for later corrections
+        *("flow.motion_cues", "objects.video_tracker"),  # tests compare their results with stored ones
+    }
+
+
 def test_base_modules_import_no_folders() -> None:
     imports = imports_by_file([HOME / f"{name}.py" for name in BASE_MODULES])
     assert {file: imported - BASE_MODULES for file, imported in imports.items() if imported - BASE_MODULES} == {}

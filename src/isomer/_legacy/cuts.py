@@ -11,7 +11,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.backward import BackwardFlow
+from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import Flow
 from isomer.media import Frame
 
@@ -42,7 +42,10 @@ def _compute_histogram(image: NDArray[np.uint8]) -> NDArray[np.float32]:
 
 def add_backward_flow(frames: Iterable[_AnyFrame]) -> Iterator[tuple[_AnyFrame, Flow | None]]:
     """Yield each frame of a video with the flow to the frame before; None at the start of a shot."""
-    estimate = BackwardFlow()
+    dis = DISFlow("medium", short_side=256, refinements=0, stride=4)
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
-        for position, (*_, frame) in enumerate(shot):
-            yield frame, estimate(frame, starts_shot=position == 0)
+        previous = None
+        for *_, frame in shot:
+            gray = dis.to_gray(frame.decoded)
+            yield frame, None if previous is None else dis.estimate_gray(gray, previous)
+            previous = gray

@@ -118,13 +118,6 @@ class KeyFrameMatcher:
             else:
                 yield from ((n + 1, self.link(grays[n + 1], grays[n])) for n in range(start, stop))
 
-    def between(
-        self, frame: Frame, position: float, before: NDArray[np.uint8], after: NDArray[np.uint8]
-    ) -> IntermediateFrame:
-        """Match a frame, at a position in (0, 1), with the `gray` images of both key frames."""
-        gray = self.gray(frame)
-        return IntermediateFrame(frame, position, self.link(gray, before), self.link(gray, after))
-
     def gray(self, frame: Frame) -> NDArray[np.uint8]:
         """Return the gray image on which the flow is estimated, uint8 [h, w]."""
         return self._dis.to_gray(frame.decoded)

@@ -15,8 +15,8 @@ import numpy as np
 from isomer._legacy.corrections.change_model import ChangeModel, Keys
 from isomer._legacy.corrections.click_regions import find_regions
 from isomer._legacy.corrections.detail import FormerDetailRefiner
+from isomer._legacy.corrections.matching import FrameMatcher
 from isomer._legacy.corrections.shot_frames import FLOW_SIDE, ShotFrame
-from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Mask, Probability, to_probability, touched_regions
 from isomer.media import LabelMap
@@ -59,7 +59,7 @@ class AddedObject:
 
     def __init__(self, shot: Sequence[ShotFrame], keys: Mapping[int, Keys], position: int, mask: Mask) -> None:
         self._shot, self._keys, self._start = shot, keys, position - shot[0].position
-        self._matcher = KeyFrameMatcher(2 * FLOW_SIDE)
+        self._matcher = FrameMatcher(2 * FLOW_SIDE)
         self._gray = self._matcher.gray(shot[self._start].to_frame())
         self._map = resize_map(mask.astype(np.float32), *self._gray.shape)
         self._appearance = ChangeModel(_PENALTY)

@@ -9,11 +9,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, iou
-from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, PromptPoint, Proposal, load_sam2
+from isomer.networks.sam2 import Memory, PointKind, PromptPoint, Proposal, load_sam2
 from isomer.runtime import Runtime
 
 BACKGROUND = -10.0
 """Logit where the object certainly is not."""
+_SIDE, _MASK_SIDE = 448, 112  # of the network's input and of its masks, in pixels
 _MARGIN = 0.25  # space around the object, as a fraction of its longer side
 _MIN_SIDE = 0.35  # of a close-up, as a fraction of the frame's shorter side
 _MIN_QUALITY = 0.4  # estimated IoU below which a mask is of something else
@@ -46,7 +47,7 @@ class CloseUp:
         small = self._crop(rough)
         if not (small > 0).any():
             return rough
-        box = box_points(*(value / MASK_SIDE for value in cv2.boundingRect((small > 0).view(np.uint8))))
+        box = box_points(*(value / _MASK_SIDE for value in cv2.boundingRect((small > 0).view(np.uint8))))
         points = _spread_points(small, 8)
         answers = (
             self._sam.decode(self._features, prompt + self._locate(clicks))
@@ -73,7 +74,7 @@ class CloseUp:
     def correct(self, references: Sequence[Memory], prediction: Logits, clicks: Sequence[PromptPoint]) -> Logits:
         """Return the logits of `find` after clicks; they stay if no click contradicts them."""
         small, points = self._crop(prediction), self._locate(clicks)
-        if all((small[int(y * MASK_SIDE), int(x * MASK_SIDE)] > 0) == bool(kind) for x, y, kind in points):
+        if all((small[int(y * _MASK_SIDE), int(x * _MASK_SIDE)] > 0) == bool(kind) for x, y, kind in points):
             return prediction
         features = self._sam.attend(self._features, references)
         return self._paste(self._sam.decode(features, points, small)[0].logits)
@@ -82,11 +83,11 @@ class CloseUp:
         """Return the memory of the object's mask, a given one or that of `find`."""
         if isinstance(mask, Proposal):
             return self._sam.memorize(self._features, mask._replace(logits=self._crop(mask.logits - np.float32(_BIAS))))
-        return self._sam.memorize(self._features, self._crop(mask, SIDE))
+        return self._sam.memorize(self._features, self._crop(mask, _SIDE))
 
     def cuts_off(self, mask: Mask) -> bool:
         """Whether a mask reaches a border of the part behind which the frame goes on."""
-        outside = self._paste(np.zeros((MASK_SIDE, MASK_SIDE), np.float32)) < 0
+        outside = self._paste(np.zeros((_MASK_SIDE, _MASK_SIDE), np.float32)) < 0
         return bool(cv2.dilate(outside.view(np.uint8), np.ones((5, 5), np.uint8))[mask].any())
 
     def _locate(self, points: Sequence[PromptPoint]) -> list[PromptPoint]:
@@ -99,13 +100,13 @@ class CloseUp:
         scale = self._sides * self._shape[::-1] / side
         return np.column_stack([np.diag(scale), self._corner * self._shape[::-1] + (scale - 1) / 2])
 
-    def _crop(self, logits: Logits, side: int = MASK_SIDE) -> Logits:
+    def _crop(self, logits: Logits, side: int = _MASK_SIDE) -> Logits:
         flags = cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
         part = cv2.warpAffine(logits, self._to_frame(side), (side, side), None, flags, cv2.BORDER_REPLICATE)
         return np.asarray(part, np.float32)
 
     def _paste(self, logits: Logits) -> Logits:
-        matrix, size = self._to_frame(MASK_SIDE), self._shape[::-1]
+        matrix, size = self._to_frame(_MASK_SIDE), self._shape[::-1]
         is_inside = cv2.warpAffine(np.ones(logits.shape, np.uint8), matrix, size, None, cv2.INTER_NEAREST)
         whole = cv2.warpAffine(logits + _BIAS, matrix, size, None, cv2.INTER_CUBIC, cv2.BORDER_REPLICATE)
         return np.where(is_inside, whole, BACKGROUND).astype(np.float32)
@@ -130,10 +131,10 @@ def _spread_points(logits: Logits, count: int) -> list[PromptPoint]:
     depth = cv2.distanceTransform(np.pad(logits > 0, 1).view(np.uint8), cv2.DIST_L2, 3)[1:-1, 1:-1]
     safety = np.sqrt(depth) * np.clip(logits, 0, 4)
     rows, columns = np.indices(logits.shape)
-    distance = np.full(logits.shape, 2.0 * MASK_SIDE)
+    distance = np.full(logits.shape, 2.0 * _MASK_SIDE)
     points = []
     for _ in range(count):
-        row, column = divmod(int((safety * (distance + 1)).argmax()), MASK_SIDE)
-        points.append(((column + 0.5) / MASK_SIDE, (row + 0.5) / MASK_SIDE, PointKind.INSIDE))
+        row, column = divmod(int((safety * (distance + 1)).argmax()), _MASK_SIDE)
+        points.append(((column + 0.5) / _MASK_SIDE, (row + 0.5) / _MASK_SIDE, PointKind.INSIDE))
         distance = np.minimum(distance, np.hypot(rows - row, columns - column))
     return points

@@ -17,10 +17,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.click_regions import find_cells
+from isomer._legacy.corrections.matching import FrameMatcher
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import find_affected_frames
 from isomer._legacy.cuts import split_into_shots
-from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Mask
 from isomer.media import Frame, LabelMap
@@ -45,7 +45,7 @@ _MARGIN = np.ones((5, 5), np.uint8)  # pixels around a change that change too
 _ITERATIONS = 3  # of GrabCut
 _MIN_PIXELS = 8  # minimum number of pixels of object and background from which GrabCut learns their colors
 _OBJECT_CLASSES = (cv2.GC_FGD, cv2.GC_PR_FGD)
-_MATCHER = KeyFrameMatcher(size=320)  # a finer flow would take too long for someone who waits for it
+_MATCHER = FrameMatcher(size=320)  # a finer flow would take too long for someone who waits for it
 
 
 @dataclass(frozen=True)

@@ -15,13 +15,12 @@ from isomer._legacy.corrections.click_regions import find_cells
 from isomer._legacy.corrections.close_up import CloseUp
 from isomer._legacy.corrections.corrected_frame import CorrectedFrame
 from isomer._legacy.corrections.detail import FormerDetailRefiner
+from isomer._legacy.corrections.matching import FrameMatcher, interpolate, invert
 from isomer._legacy.corrections.redrawing import Redrawer, replace_object
 from isomer._legacy.corrections.references import Reference, nearest_memories, select_references
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import find_affected_frames
 from isomer._legacy.cuts import split_into_shots
-from isomer.flow.correspondence import KeyFrameMatcher
-from isomer.flow.interpolation import interpolate
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits
 from isomer.media import Frame, LabelMap
@@ -202,17 +201,19 @@ class ShotRedrawer:
 
     def _interpolate(self, keys: Mapping[int, NDArray[np.uint8]]) -> Iterator[tuple[Frame, Probability]]:
         """Yield each frame with its map, from those of the key frames times 255."""
-        matcher, before = KeyFrameMatcher(_SIZE), np.empty(0, np.float32)
-        between: list[Frame] = []
+        matcher, before, gray_before = FrameMatcher(_SIZE), np.empty(0, np.float32), np.empty(0, np.uint8)
+        between = None  # at most one frame lies between two key frames
         for position, frame in self._read(self._shot):
             if position not in keys:
-                between.append(frame)
+                between = frame
                 continue
-            after = probability_from_uint8(keys[position])
-            if interval := matcher(between, frame, starts_shot=False):
-                yield from interpolate(before, after, interval.between)
+            after, gray_after = probability_from_uint8(keys[position]), matcher.gray(frame)
+            if between is not None:
+                gray = matcher.gray(between)
+                links = matcher.link(gray, gray_before), invert(matcher.link(gray_after, gray))
+                yield between, interpolate(before, after, 0.5, *links)
             yield frame, after
-            before, between = after, []
+            before, gray_before, between = after, gray_after, None
 
     def _read(self, positions: Collection[int]) -> Iterator[tuple[int, Frame]]:
         wanted = set(positions)

@@ -22,10 +22,9 @@ from isomer._legacy.corrections.change_model import ChangeModel, change_probabil
 from isomer._legacy.corrections.click_regions import find_cells, find_regions, limit_change, remove_clicked_regions
 from isomer._legacy.corrections.label_memory import LabelMemory
 from isomer._legacy.corrections.mask_corrector import Clicks, FrameFeatures, load_corrector
+from isomer._legacy.corrections.matching import FrameMatcher, interpolate
 from isomer._legacy.corrections.region_changes import remove_remainders, remove_whole_regions
 from isomer._legacy.corrections.shot_frames import FLOW_SIDE, Shot, ShotFrame
-from isomer.flow.correspondence import KeyFrameMatcher
-from isomer.flow.interpolation import interpolate
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, to_logits
 from isomer.media import LabelMap
@@ -283,15 +282,15 @@ def _interpolate(
     before: _KeyFrame, after: _KeyFrame, between: Sequence[ShotFrame]
 ) -> dict[int, tuple[NDArray[np.float32], _KeyFrame]]:
     """Return the change of the logits and the nearest key frame of the frames between two key frames, by position."""
-    matcher = KeyFrameMatcher(size=2 * FLOW_SIDE)
+    matcher = FrameMatcher(size=2 * FLOW_SIDE)
     grays = [matcher.gray(key.frame.to_frame()) for key in (before, after)]
-    count = len(between)
-    links = [matcher.between(frame.to_frame(), n / (count + 1), *grays) for n, frame in enumerate(between, start=1)]
-    changes = interpolate(before.change, after.change, links)
-    return {
-        frame.position: (change, before if 2 * n <= count else after)
-        for n, (frame, (_, change)) in enumerate(zip(between, changes, strict=True), start=1)
-    }
+    changes = {}
+    for n, frame in enumerate(between, start=1):
+        gray = matcher.gray(frame.to_frame())
+        links = (matcher.link(gray, other) for other in grays)
+        change = interpolate(before.change, after.change, n / (len(between) + 1), *links)
+        changes[frame.position] = change, before if 2 * n <= len(between) else after
+    return changes
 
 
 def _mean_features(keys: NDArray[np.float32], region: NDArray[np.bool_]) -> NDArray[np.float32]:
