@@ -1,8 +1,18 @@
 from __future__ import annotations
 
-import numpy as np
+from collections.abc import Sequence
+from pathlib import Path
 
-from isomer.recipes.label_clips import Detection, select_main_things
+import numpy as np
+import pytest
+from numpy.typing import NDArray
+
+from isomer.datasets.label_table import read_label_table
+from isomer.masks import iou
+from isomer.media.images.files import write_image
+from isomer.recipes import label_clips
+from isomer.recipes.label_clips import Detection, Label, find_things, select_main_things
+from isomer.synthetic.cutout_images import CutoutFolder
 
 
 def detect(name: str, left: int, top: int, right: int, bottom: int) -> Detection:
@@ -25,3 +35,39 @@ def test_the_kind_selects_among_the_things() -> None:
     scene = [detect("couch", 0, 20, 100, 100), detect("person", 10, 10, 60, 90), detect("cat", 62, 50, 80, 70)]
     assert select("animal", scene) == select("thing", scene) == ["cat"]
     assert select("near", scene) == ["person"]
+
+
+def test_a_salient_thing_replaces_a_detection_elsewhere() -> None:
+    cup, salient = detect("cup", 0, 0, 20, 20), detect("", 40, 40, 80, 90).area
+    (thing,) = find_things("thing", [cup], salient)
+    assert iou(thing.area, salient) > 0.9
+    assert [thing.name for thing in find_things("thing", [cup], cup.area)] == ["cup"]
+    assert not find_things("thing", [], np.zeros_like(salient))
+
+
+def test_pictures_become_cutouts_in_several_runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    labelled = []
+
+    def label(kind: str, images: Sequence[NDArray[np.uint8]]) -> Label:
+        labelled.append(kind)
+        return Label({0: images[0][..., 0] > 0}, ["cat"]) if kind == "animal" else Label({}, verdict="nothing found")
+
+    def run(*options: str) -> None:
+        monkeypatch.setattr("sys.argv", ["label_clips", str(tmp_path / "pictures"), str(tmp_path / "out"), *options])
+        label_clips.main()
+
+    monkeypatch.setattr(label_clips, "Labeller", lambda: label)
+    mask = detect("cat", 10, 20, 50, 60).area * np.uint8(255)
+    for name in "animal_a", "animal_b", "animal_c", "thing_d":
+        write_image(tmp_path / "pictures" / f"{name}.png", np.dstack([mask] * 3))
+    (tmp_path / "wrong.txt").write_text("animal_b\n")
+    run("--limit", "2")
+    assert len(labelled) == 2
+    run("--drop", str(tmp_path / "wrong.txt"))
+    assert len(labelled) == 4
+    verdicts = {row.name: row.verdict for row in read_label_table(tmp_path / "out")}
+    assert verdicts == {"animal_a": "kept", "animal_b": "dropped", "animal_c": "kept", "thing_d": "nothing found"}
+    cutouts = CutoutFolder(tmp_path / "out")
+    assert [image.stem for image, _ in cutouts.pairs] == ["animal_a", "animal_c"]
+    assert np.array_equal(cutouts[0].mask, mask)
+    assert (tmp_path / "out/sheet_00.jpg").is_file()
