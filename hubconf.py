@@ -34,6 +34,11 @@ def isomer_efficientnet_lite2(pretrained: bool = True) -> Isomer:
     return _model("isomer_efficientnet_lite2", pretrained)
 
 
+def isomer_dinov2(pretrained: bool = True) -> Isomer:
+    """Isomer on the features of frozen DINOv2."""
+    return _model("isomer_dinov2", pretrained)
+
+
 def isomer_mit_b0(pretrained: bool = True) -> Isomer:
     """Isomer with two MiT-B0 encoders."""
     return _model("isomer_mit_b0", pretrained)

@@ -18,7 +18,7 @@ from isomer.recipes.appearance.network import AppearanceNetwork  # noqa: E402
 )
 @pytest.mark.slow
 def test_exported_files_match_pytorch_at_another_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.recipes.appearance.network._BLOCKS", 2)  # all are alike
+    monkeypatch.setattr("isomer.model.encoders.dinov2.BLOCKS", 2)  # all are alike
     torch.manual_seed(0)
     network = AppearanceNetwork().eval()
     file = tmp_path / "appearance.onnx"

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any, Literal, get_args
 
-EncoderName = Literal["mobilenet_v2", "efficientnet_lite0", "efficientnet_lite2", "mit_b0", "swin_tiny"]
+EncoderName = Literal["mobilenet_v2", "efficientnet_lite0", "efficientnet_lite2", "mit_b0", "swin_tiny", "dinov2"]
 FusionName = Literal["isomer", "vanilla", "cst", "sgst", "published"]
 
 
@@ -15,7 +15,8 @@ class IsomerConfig:
     """Architecture of a network.
 
     Args:
-        encoder: Encoder of frame and flow.
+        encoder: Encoder of frame and flow. With `dinov2`, frozen DINOv2 gives the high stages of the frame, and all
+            that is trained is narrow.
         fusion: Fusion modules of the four stages. `isomer`: CST, CST, SGST, SGST; `vanilla`, `cst` and `sgst`: one kind
             in all stages; `published`: as the published code computes it, whose SGST is its projection alone.
         head_width: Number of channels of the head.

@@ -22,11 +22,11 @@ class CST(nn.Module):
     and the cost is linear in the number of pixels (GCNet, Cao et al., ICCVW 2019).
     """
 
-    def __init__(self, channels: int):
+    def __init__(self, channels: int, expansion: int = 8):
         super().__init__()
         # Lists with one entry, for the names in published checkpoints.
         self.transformer_self_attention_layers = nn.ModuleList([ContextSharing(channels)])
-        self.transformer_ffn_layers = nn.ModuleList([FeedForward(channels)])
+        self.transformer_ffn_layers = nn.ModuleList([FeedForward(channels, expansion)])
         self.project = nn.Conv2d(2 * channels, channels, 1)
 
     def forward(self, x: Tensor, y: Tensor) -> tuple[Tensor, None]:
@@ -48,16 +48,17 @@ class SGST(nn.Module):
         channels: Number of channels C.
         tokens: Number of merged keys and values of each branch.
         heads: Number of attention heads.
+        expansion: Hidden channels of the feed-forward blocks, as a multiple of C.
     """
 
-    def __init__(self, channels: int, tokens: int, heads: int = 8):
+    def __init__(self, channels: int, tokens: int, heads: int = 8, expansion: int = 8):
         super().__init__()
         # A dict and lists with one entry, for the names in published checkpoints.
         self.generate_heat_map = nn.ModuleDict({"sal_conv": nn.Conv2d(channels, 1, 1)})
         self.fg_self_attention_layers = nn.ModuleList([AttentionLayer(channels, heads)])
         self.bg_self_attention_layers = nn.ModuleList([AttentionLayer(channels, heads)])
-        self.fg_ffn_layers = nn.ModuleList([FeedForward(channels)])
-        self.bg_ffn_layers = nn.ModuleList([FeedForward(channels)])
+        self.fg_ffn_layers = nn.ModuleList([FeedForward(channels, expansion)])
+        self.bg_ffn_layers = nn.ModuleList([FeedForward(channels, expansion)])
         self.fg_soft_weights = nn.Conv2d(channels, tokens, 1)
         self.bg_soft_weights = nn.Conv2d(channels, tokens, 1)
         self.project = nn.Conv2d(2 * channels, channels, 1)
@@ -79,6 +80,22 @@ class SGST(nn.Module):
         attended = torch.where(~is_foreground, self.bg_self_attention_layers[0](z, bg_tokens), z)
         bg = self.bg_ffn_layers[0](attended)
         return torch.where(is_foreground, fg, bg)
+
+
+class RepeatedSGST(nn.ModuleList):
+    """Several SGSTs in a row: each fuses the result of the one before with the motion again.
+
+    Frozen features describe the frame but do not compare its objects, so the fusion has to.
+    """
+
+    def forward(self, x: Tensor, y: Tensor) -> tuple[Tensor, Tensor]:
+        """Return the fused map [B, C, H, W] and the logits of all heat maps [B, N, H, W]."""
+        heat_maps = []
+        for sgst in self:
+            fused, heat_map = sgst(x, y)
+            x = x + fused
+            heat_maps.append(heat_map)
+        return x, torch.cat(heat_maps, 1)
 
 
 class Projection(nn.Module):

@@ -20,9 +20,10 @@ from safetensors.torch import load_file
 from torch import Tensor, nn
 from torch.export import Dim
 
+from isomer.model.encoders.dinov2 import WIDTH
 from isomer.networks.appearance import DETAIL
 from isomer.networks.dinov2 import PATCH, create_input
-from isomer.recipes.appearance.network import WIDTH, AppearanceNetwork, convert_published, scale_details
+from isomer.recipes.appearance.network import AppearanceNetwork, convert_published, scale_details
 from isomer.recipes.arguments import add_calibration_option, read_calibration_images, run_recipe
 from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
 from isomer.runtime.quantization import quantize

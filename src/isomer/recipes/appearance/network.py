@@ -11,14 +11,9 @@ import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
-from isomer.networks.dinov2 import PATCH
-
-WIDTH = 384
-"""Number of channels of a token."""
+from isomer.model.encoders.dinov2 import BLOCKS, TRAINED_GRID, WIDTH, DINOv2Small, TransformerBlock
 
 _CHANNELS = 128  # of `ObjectHead`
-_BLOCKS, _HEADS = 12, 6
-_TRAINED_GRID = 37  # patches per side of the images that the position embeddings were trained on
 
 _PUBLISHED = {  # the name of each layer in the published file
     "norm1": "norm1",
@@ -96,82 +91,13 @@ def _convolution(inputs: int, outputs: int, size: int, stride: int = 1) -> nn.Se
     return nn.Sequential(nn.Conv2d(inputs, outputs, size, stride, size // 2), nn.GroupNorm(4, outputs), nn.GELU())
 
 
-class TransformerBlock(nn.Module):
-    """Self-attention and a feed-forward network, each with a norm before it."""
-
-    def __init__(self, width: int, heads: int, expansion: int, epsilon: float = 1e-5) -> None:
-        super().__init__()
-        self.heads = heads
-        self.norm1, self.norm2 = nn.LayerNorm(width, epsilon), nn.LayerNorm(width, epsilon)
-        self.attention, self.projection = nn.Linear(width, 3 * width), nn.Linear(width, width)
-        self.hidden = nn.Sequential(nn.Linear(width, expansion * width), nn.GELU(), nn.Linear(expansion * width, width))
-
-    def forward(self, tokens: Tensor) -> Tensor:
-        """Transform tokens [B, N, C]."""
-        batch, count, width = tokens.shape
-        heads = self.attention(self.norm1(tokens)).view(batch, count, 3, self.heads, width // self.heads)
-        query, key, value = heads.permute(2, 0, 3, 1, 4)
-        attended = F.scaled_dot_product_attention(query, key, value).transpose(1, 2).reshape(batch, count, width)
-        tokens = tokens + self.projection(attended)
-        hidden: Tensor = self.hidden(self.norm2(tokens))
-        return tokens + hidden
-
-
-class DINOv2Small(nn.Module):
-    """The encoder with 12 blocks and 21 million parameters."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.patches = nn.Conv2d(3, WIDTH, PATCH, PATCH)
-        self.class_token = nn.Parameter(torch.zeros(1, 1, WIDTH))
-        self.positions = nn.Parameter(torch.zeros(1, WIDTH, _TRAINED_GRID, _TRAINED_GRID))
-        self.blocks = nn.ModuleList(TransformerBlock(WIDTH, _HEADS, 4, 1e-6) for _ in range(_BLOCKS))
-        self.norm = nn.LayerNorm(WIDTH, 1e-6)
-
-    def forward(self, images: Tensor) -> tuple[Tensor, Tensor]:
-        """Return the tokens of the patches after block 8 and, normalized, after the last one.
-
-        Args:
-            images: RGB images, uint8 [B, 14 h, 14 w, 3].
-
-        Returns:
-            Two tensors [B, h, w, 384]. Tokens after block 8 tell things apart, the last ones kinds of things.
-        """
-        mean, std = (torch.tensor(values) * 255 for values in ((0.485, 0.456, 0.406), (0.229, 0.224, 0.225)))
-        grid = self.patches(((images.float() - mean) / std).permute(0, 3, 1, 2))
-        batch, _, height, width = grid.shape
-        positions = F.pad(self.positions, (2, 2, 2, 2), mode="replicate")
-        rows, columns = _bicubic_weights(height), _bicubic_weights(width)
-        grid = grid + rows @ positions @ columns.T
-        tokens = torch.cat([self.class_token.expand(batch, -1, -1), grid.flatten(2).transpose(1, 2)], 1)
-        for block in self.blocks[:8]:
-            tokens = block(tokens)
-        middle = tokens
-        for block in self.blocks[8:]:
-            tokens = block(tokens)
-        first, last = (output[:, 1:].reshape(batch, height, width, WIDTH) for output in (middle, self.norm(tokens)))
-        return first, last
-
-
-def _bicubic_weights(size: int) -> Tensor:
-    """Return the weights that resize the position embeddings, with two more at both ends, to `size` patches.
-
-    `F.interpolate` computes the same, but OpenVINO needs seven seconds to compile it.
-    """
-    sources = (torch.arange(size) + 0.5) * (_TRAINED_GRID / size) - 0.5
-    distance = (sources[:, None] - torch.arange(-2, _TRAINED_GRID + 2)).abs()
-    near = (1.25 * distance - 2.25) * distance**2 + 1
-    far = ((-0.75 * distance + 3.75) * distance - 6) * distance + 3
-    return torch.where(distance <= 1, near, torch.where(distance < 2, far, 0.0))
-
-
 def convert_published(tensors: Mapping[str, Tensor]) -> dict[str, Tensor]:
     """Return the state of `DINOv2Small` for the tensors of `facebook/dinov2-small` on the Hugging Face Hub.
 
     The scales of the residual branches are multiplied into the layers before them.
     """
     positions = tensors["embeddings.position_embeddings"]
-    grid = positions[:, 1:].reshape(1, _TRAINED_GRID, _TRAINED_GRID, WIDTH).permute(0, 3, 1, 2)
+    grid = positions[:, 1:].reshape(1, TRAINED_GRID, TRAINED_GRID, WIDTH).permute(0, 3, 1, 2)
     state = {
         "patches.weight": tensors["embeddings.patch_embeddings.projection.weight"],
         "patches.bias": tensors["embeddings.patch_embeddings.projection.bias"],
@@ -180,7 +106,7 @@ def convert_published(tensors: Mapping[str, Tensor]) -> dict[str, Tensor]:
         "norm.weight": tensors["layernorm.weight"],
         "norm.bias": tensors["layernorm.bias"],
     }
-    for number in range(_BLOCKS):
+    for number in range(BLOCKS):
         published, own = f"encoder.layer.{number}", f"blocks.{number}"
         for part in ("weight", "bias"):
             state |= {f"{own}.{name}.{part}": tensors[f"{published}.{old}.{part}"] for name, old in _PUBLISHED.items()}

@@ -24,9 +24,10 @@ from safetensors.torch import load_file, save_file
 from torch import Tensor
 
 from isomer.datasets.masks import UNKNOWN
+from isomer.model.encoders.dinov2 import DINOv2Small
 from isomer.networks.appearance import DETAIL, create_details
 from isomer.networks.dinov2 import create_input
-from isomer.recipes.appearance.network import DINOv2Small, ObjectHead, convert_published, scale_details
+from isomer.recipes.appearance.network import ObjectHead, convert_published, scale_details
 from isomer.recipes.arguments import create_parser, list_videos, run_recipe
 from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.build import build_samples
