@@ -49,6 +49,7 @@ class CutoutFolder:
     """The images of `<folder>/images` with the masks of `<folder>/masks`; indexing reads a `Cutout`."""
 
     def __init__(self, folder: Path):
+        self.path = folder
         self.pairs = pair_with_masks(folder / "images", folder / "masks")
 
     def __len__(self) -> int:

@@ -33,6 +33,7 @@ from isomer.processes import exit_with_parent
 from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig, TrainConfig
 from isomer.training.interrupt import STOP_SIGNALS
+from isomer.training.pool import PooledSamples
 from isomer.training.samples import Batch, TrainingSamples, collate
 
 
@@ -115,6 +116,8 @@ def build_samples(config: TrainConfig, state_format: int = TRAINING_STATE.number
         sequences = find_config_sequences(entry, data.root)
         videos += sequences
         weights += [entry.weight] * len(sequences)
+    if data.reuse:
+        return PooledSamples(scenes, videos, weights, config)
     return TrainingSamples(scenes, videos, weights, config, state_format)
 
 

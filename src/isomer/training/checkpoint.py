@@ -21,7 +21,7 @@ _CHANGEABLE: dict[str, Any] = {
     "output": True,
     "log_every": True,
     "save_every": True,
-    "data": {"root", "workers"},
+    "data": {"root", "workers", "cache"},
     "validation": True,
     "optimizer": {"steps", "decay"},  # see `_check_steps`
     "hardware": {"accelerator", "devices", "nodes", "threads"},

@@ -41,12 +41,19 @@ class ModelConfig(_Section):
     init: str | None = None
     freeze: tuple[str, ...] = ()  # modules of the encoders that are not trained: `stem`, `*.depthwise`, `backbone_y`
 
+    @model_validator(mode="after")
+    def _check_encoder_weights(self) -> ModelConfig:
+        if self.encoder == "dinov2" and self.encoder_weights:
+            raise ValueError("the encoder dinov2 takes no encoder_weights, because its own come with the package")
+        return self
+
 
 class CutoutsConfig(_Section):
     """A folder with `images` and `masks` of salient objects, which is sampled in proportion to `weight`."""
 
     path: Path
     weight: Annotated[float, Field(gt=0)] = 1.0
+    name: str = ""  # with `data.reuse`: COCO's name of its objects, such as `person`, unless it has a `labels.tsv`
 
 
 class SequencesConfig(_Section):
@@ -92,6 +99,9 @@ class DataConfig(_Section):
     drop_appearance: Fraction = 0.0  # fraction of samples whose frame is plain gray
     stored_flow: Fraction = 1.0  # fraction of the pairs with stored flow that use it instead of DIS
     exact_flow: bool = False  # use the exact flow of synthetic scenes instead of an estimate by DIS
+    # if not 0, frames are composed anew only for every n-th sample, and get another motion in each; see `training.pool`
+    reuse: Annotated[int, Field(ge=0)] = 0
+    cache: Path | None = None  # folder for DINOv2's features of those frames, 0.4 MB each at a size of 256
     strict: bool = False  # stop at an unreadable image instead of skipping it
     workers: Annotated[int, Field(ge=0)] = 1  # processes that create samples; with 0 the training process does
 
@@ -108,6 +118,14 @@ class DataConfig(_Section):
             raise ValueError("drop_motion, motion_from_frame and drop_appearance are more than 1 together")
         if self.wide + self.tall > 1:
             raise ValueError("wide and tall are more than 1 together")
+        return self
+
+    @model_validator(mode="after")
+    def _check_reuse(self) -> DataConfig:
+        if self.reuse and (self.motion_from_frame or self.drop_appearance or self.exact_flow):
+            raise ValueError("reuse goes with motion_from_frame: 0, drop_appearance: 0 and exact_flow: false")
+        if self.cache and not self.reuse:
+            raise ValueError("cache goes with reuse")
         return self
 
     @model_validator(mode="after")

@@ -21,6 +21,8 @@ class MovingAverage(Generic[_Module]):
     def __init__(self, model: _Module, decay: float):
         self.model = copy.deepcopy(model).eval().requires_grad_(False)
         self.decay = decay
+        saved = model.state_dict().keys()  # the other buffers are constant, such as the weights of DINOv2
+        self._buffers = [name for name, _ in model.named_buffers() if name in saved]
 
     @torch.no_grad()
     def update(self, model: nn.Module, step: int) -> None:
@@ -28,8 +30,8 @@ class MovingAverage(Generic[_Module]):
         decay = min(self.decay, (step + 1) / (step + 10))
         parameters = [parameter.detach() for parameter in model.parameters()]
         torch._foreach_lerp_(list(self.model.parameters()), parameters, 1 - decay)
-        for average, latest in zip(self.model.buffers(), model.buffers(), strict=True):
-            average.copy_(latest)
+        for name in self._buffers:
+            self.model.get_buffer(name).copy_(model.get_buffer(name))
 
 
 def train_average(

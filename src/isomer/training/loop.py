@@ -176,7 +176,8 @@ def _losses(
     device = next(network.parameters()).device
     frame, flow, mask = (x.to(device, non_blocking=True) for x in (batch.frame, batch.flow, batch.mask))
     known, target = (mask != UNKNOWN).float(), (mask == 255).float()
-    logits, heat_maps = model.forward_with_heat_maps(normalize(frame, network), normalize(flow, network))
+    features = None if batch.features is None else batch.features.to(device, non_blocking=True)
+    logits, heat_maps = model.forward_with_heat_maps(normalize(frame, network), normalize(flow, network), features)
     segmentation = segmentation_loss(logits.float(), target, known, config.iou, config.boundary, windows)
     heat = heat_map_loss([heat_map.float() for heat_map in heat_maps], target, known)
     return torch.stack([segmentation, config.heat_map * heat])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
@@ -20,7 +20,7 @@ from isomer.flow import DISFlow, Flow, flow_to_image
 from isomer.formats import TRAINING_STATE
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import network_size
-from isomer.synthetic.motion import Motion
+from isomer.synthetic.motion import Matrix, Motion
 from isomer.synthetic.scene import Image
 from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.augmentation import (
@@ -51,16 +51,18 @@ class Batch:
     mask: Tensor  # masks, uint8 [B, 1, H, W]: 255 object, 0 background, 128 unknown
     sources: list[tuple[str, ...]]  # files that each sample was created from
     skipped: list[str]  # messages about unreadable images that were skipped
+    features: Tensor | None = None  # those of DINOv2 for the frames, float16 [B, H / 16, W / 16, 768]
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the images as arrays: PyTorch sends tensors through shared memory, which is small in Docker."""
         arrays = (image.permute(0, 2, 3, 1).numpy() for image in (self.frame, self.flow, self.mask))
-        return _unpickle_batch, (*arrays, self.sources, self.skipped)
+        features = None if self.features is None else self.features.numpy()
+        return _unpickle_batch, (*arrays, self.sources, self.skipped, features)
 
     def pin_memory(self) -> Batch:
         """Return the batch in page-locked memory, so that a GPU can compute while it is copied."""
         images = (self.frame.pin_memory(), self.flow.pin_memory(), self.mask.pin_memory())
-        return Batch(*images, self.sources, self.skipped)
+        return Batch(*images, self.sources, self.skipped, None if self.features is None else self.features.pin_memory())
 
 
 def _unpickle_batch(
@@ -69,21 +71,25 @@ def _unpickle_batch(
     mask: NDArray[np.uint8],
     sources: list[tuple[str, ...]],
     skipped: list[str],
+    features: NDArray[np.float16] | None,
 ) -> Batch:
     frames, flows, masks = (torch.from_numpy(image).permute(0, 3, 1, 2) for image in (frame, flow, mask))
-    return Batch(frames, flows, masks, sources, skipped)
+    return Batch(frames, flows, masks, sources, skipped, None if features is None else torch.from_numpy(features))
 
 
 @dataclass(frozen=True)
-class _Sample:
+class Sample:
+    """One entry of a `Batch`, with channels last."""
+
     frame: Image
     flow: Image
     mask: NDArray[np.uint8]
     sources: tuple[str, ...]
-    skipped: tuple[str, ...]
+    skipped: tuple[str, ...] = ()
+    features: NDArray[np.float16] | None = None
 
 
-class TrainingSamples(Dataset[_Sample]):
+class TrainingSamples(Dataset[Sample]):
     """Endless sequence of samples from synthetic scenes and real videos.
 
     Sample i depends only on (seed, i), not on the order, the worker or the process. DIS estimates the flow on the
@@ -115,18 +121,20 @@ class TrainingSamples(Dataset[_Sample]):
             if not by_step:
                 raise InputError(f"{video.frames[0].parent}: no two consecutive frames; leave the sequence out")
 
-    def __getitem__(self, index: int) -> _Sample:
+    def __getitem__(self, index: int) -> Sample:
         """Create a sample."""
         size = self._size(index // self._config.optimizer.batch)
         skipped: list[str] = []
         while True:
-            rng = np.random.default_rng((self._config.seed, 0, index, len(skipped)))
             try:
-                return _Sample(*self._create(rng, size), tuple(skipped))
+                return replace(self._draw(index, len(skipped), size), skipped=tuple(skipped))
             except InputError as error:
                 skipped.append(str(error))
                 if self._config.data.strict or len(skipped) == _ATTEMPTS:
                     raise
+
+    def _draw(self, index: int, attempt: int, size: tuple[int, int]) -> Sample:
+        return Sample(*self._create(np.random.default_rng((self._config.seed, 0, index, attempt)), size))
 
     def _size(self, step: int) -> tuple[int, int]:
         """Return the size of the samples of a step as (width, height)."""
@@ -148,9 +156,7 @@ class TrainingSamples(Dataset[_Sample]):
         if flow is None and _happens(rng, self._config.data.reflection):  # a given flow would lack the mirror image
             first, second, mask = reflect(rng, first, second, mask)
         first, second = degrade(rng, first, second)
-        image = flow_to_image(_flow_estimator().estimate(first, second) if flow is None else flow)
-        # For large frames the estimator returns a coarser grid.
-        image = cv2.resize(image, size, interpolation=cv2.INTER_LINEAR).astype(np.uint8, copy=False)
+        image = estimate_flow_image(first, second) if flow is None else flow_to_image(flow)
         data = self._config.data
         # Only the first frame has a mask, so these changes come after the flow.
         if _happens(rng, data.recolor):
@@ -189,12 +195,7 @@ class TrainingSamples(Dataset[_Sample]):
         height, width = mask.shape
         focus = random_object_point(rng, mask) if _happens(rng, self._config.data.close) else None
         crop = random_crop(rng, (width, height), size, focus, self._config.data.zoom)
-        center = (size[0] / 2, size[1] / 2)
-        camera = Motion(center)
-        if rng.random() < 0.6:
-            shift = (float(rng.normal(0, 0.015 * size[0])), float(rng.normal(0, 0.008 * size[1])))
-            camera = Motion(center, shift, rng.normal(0, 0.005), rng.normal(0, 0.008))
-        camera_matrix = camera(1)
+        camera_matrix = draw_camera(rng, size)
         # Runs of format 1 always use stored flow, and draw no random number for the decision.
         is_stored = self._state_format == 1 or rng.random() < self._config.data.stored_flow
         stored = video.stored_flow(first_path, step) if is_stored else None
@@ -208,6 +209,22 @@ class TrainingSamples(Dataset[_Sample]):
         )
 
 
+def draw_camera(rng: np.random.Generator, size: tuple[int, int]) -> Matrix:
+    """Return a random motion of the camera between two frames of a size (width, height), or none."""
+    center = (size[0] / 2, size[1] / 2)
+    if rng.random() >= 0.6:
+        return Motion(center)(1)
+    shift = (float(rng.normal(0, 0.015 * size[0])), float(rng.normal(0, 0.008 * size[1])))
+    return Motion(center, shift, rng.normal(0, 0.005), rng.normal(0, 0.008))(1)
+
+
+def estimate_flow_image(first: Image, second: Image) -> Image:
+    """Return the image of DIS's flow between two frames, uint8 [H, W, 3] each."""
+    image = flow_to_image(_flow_estimator().estimate(first, second))
+    # For large frames the estimator returns a coarser grid.
+    return cv2.resize(image, first.shape[1::-1], interpolation=cv2.INTER_LINEAR).astype(np.uint8, copy=False)
+
+
 def _happens(rng: np.random.Generator, probability: float) -> bool:
     """Draw no number for a probability of 0, so that runs whose config lacks its key resume with the same samples."""
     return probability > 0 and rng.random() < probability
@@ -218,7 +235,7 @@ def _flow_estimator() -> DISFlow:
     return DISFlow()  # one per process, because OpenCV's objects cannot be sent to workers
 
 
-def collate(samples: Sequence[_Sample]) -> Batch:
+def collate(samples: Sequence[Sample]) -> Batch:
     """Combine samples of one size into a batch."""
     frame, flow, mask = (
         torch.from_numpy(np.stack([getattr(sample, name) for sample in samples])) for name in ("frame", "flow", "mask")
@@ -226,4 +243,6 @@ def collate(samples: Sequence[_Sample]) -> Batch:
     # Channels are last in memory, the fastest layout for convolutions on CPU and tensor cores.
     frame, flow = frame.permute(0, 3, 1, 2), flow.permute(0, 3, 1, 2)
     skipped = [message for sample in samples for message in sample.skipped]
-    return Batch(frame, flow, mask[:, None], [sample.sources for sample in samples], skipped)
+    known = [sample.features for sample in samples if sample.features is not None]
+    features = torch.from_numpy(np.stack(known)) if known else None
+    return Batch(frame, flow, mask[:, None], [sample.sources for sample in samples], skipped, features)

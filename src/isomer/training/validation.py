@@ -21,6 +21,7 @@ from isomer.model.network import Isomer
 from isomer.spool import probability_to_uint8
 from isomer.training.build import find_config_sequences
 from isomer.training.config import ValidationConfig
+from isomer.training.features import load_features
 
 _BATCH = 16
 
@@ -32,6 +33,7 @@ class ValidationFrame(NamedTuple):
     # images of the flow to the next frame, uint8 [H, W, 3], by source: `DIS` or `stored`
     flows: dict[str, NDArray[np.uint8]]
     mask: NDArray[np.uint8]  # mask at the frame's own size, uint8 [h, w], 0 or 255
+    features: NDArray[np.float16] | None = None  # those of DINOv2 for `image`, once a network has needed them
 
 
 class Validator:
@@ -68,6 +70,8 @@ class Validator:
 
     def __call__(self, model: Isomer) -> dict[str, float]:
         """Return `J`, `F`, their mean `J&F`, `J/<sequence>` and, with two kinds of flow, `J&F <flow>`, in [0, 1]."""
+        if model.config.encoder == "dinov2":
+            self._add_features(model.stride)
         regions, boundaries = (np.zeros((len(self.flows), len(self.sequences))) for _ in range(2))
         for row, flow in enumerate(self.flows):
             for column, frames in enumerate(self.sequences.values()):
@@ -77,6 +81,13 @@ class Validator:
         if len(self.flows) > 1:
             scores |= {f"J&F {flow}": float(score) for flow, score in zip(self.flows, both, strict=True)}
         return scores | {"J": float(regions.mean()), "F": float(boundaries.mean()), "J&F": float(both.mean())}
+
+    def _add_features(self, stride: int) -> None:
+        """Compute DINOv2's features once, unless the network would pad the frames."""
+        for frames in self.sequences.values():
+            for index, frame in enumerate(frames):
+                if frame.features is None and not any(side % stride for side in frame.image.shape[:2]):
+                    frames[index] = frame._replace(features=load_features(frame.image))
 
 
 def measure(model: Isomer, frames: Sequence[ValidationFrame], flow: str) -> tuple[float, float]:
@@ -103,7 +114,9 @@ def predict(model: Isomer, frames: Sequence[ValidationFrame], flow: str) -> NDAr
         torch.from_numpy(np.stack(planes)).to(device).permute(0, 3, 1, 2)
         for planes in ([frame.image for frame in frames], [frame.flows[flow] for frame in frames])
     )
-    logits = model(normalize(images, model), normalize(flows, model))
+    known = [frame.features for frame in frames if frame.features is not None and model.config.encoder == "dinov2"]
+    features = torch.from_numpy(np.stack(known)).to(device) if known else None
+    logits = model(normalize(images, model), normalize(flows, model), features)
     return np.asarray(logits.sigmoid()[:, 0].cpu(), np.float32)
 
 

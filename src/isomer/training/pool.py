@@ -1,0 +1,98 @@
+"""Samples that share their frames: each use of a frame has another motion, and often other main objects."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.datasets.sequences import VideoSequence
+from isomer.errors import InputError
+from isomer.media.images.files import read_image
+from isomer.synthetic.animation import choose_moving, render_next_frame, select_main_objects
+from isomer.synthetic.composition import Composer
+from isomer.synthetic.scene import Image
+from isomer.synthetic.scene_sampler import SceneSampler
+from isomer.training.augmentation import add_clutter, degrade, random_crop, random_object_point, recolor, warp_image
+from isomer.training.config import TrainConfig
+from isomer.training.features import load_features
+from isomer.training.samples import Sample, TrainingSamples, draw_camera, estimate_flow_image
+
+_FIRST_FRAMES = 64  # size of the pool at the first step
+_DEGRADED = 0.5  # fraction of the flows that are estimated on frames with blur, noise or compression
+
+# Two frames, the mask of all objects in the first, that of the main ones, and the files.
+_Pair = tuple[Image, Image, NDArray[np.uint8], NDArray[np.uint8], tuple[str, ...]]
+
+
+class PooledSamples(TrainingSamples):
+    """Samples whose frames come from a pool that grows by one for every `data.reuse` samples; see `TrainingSamples`.
+
+    A frame depends only on the seed, its size and its number in the pool, so its features can be cached. Its motion
+    depends on the index of the sample.
+    """
+
+    def __init__(
+        self,
+        scenes: SceneSampler | None,
+        videos: Sequence[VideoSequence],
+        weights: Sequence[float],
+        config: TrainConfig,
+    ):
+        super().__init__(scenes, videos, weights, config)
+        names = [group.name for group in config.data.cutouts]
+        self._composer = None if scenes is None else Composer(scenes, names, config.data.reflection)
+
+    def _draw(self, index: int, attempt: int, size: tuple[int, int]) -> Sample:
+        data, rng = self._config.data, np.random.default_rng((self._config.seed, 0, index, attempt))
+        shapes = {1: data.wide, -1: data.tall, 0: 1 - data.wide - data.tall}
+        fraction = shapes[int(np.sign(size[0] - size[1]))] / len(data.sizes)  # of the samples that have this size
+        # Newer frames are likelier, so that the first ones are used at most twice as often as the mean.
+        number = int((_FIRST_FRAMES + index * fraction / data.reuse) * np.sqrt(rng.random()))
+        frame_rng = np.random.default_rng((self._config.seed, 3, *size, number))
+        is_frozen = rng.random() < data.drop_motion
+        if self.videos and frame_rng.random() < data.real:
+            first, second, objects, mask, sources = self._crop_video(frame_rng, rng, size)
+        else:
+            first, second, objects, mask, sources = self._compose(frame_rng, rng, size, is_frozen)
+        pair = degrade(rng, first, second) if rng.random() < _DEGRADED else (first, second)
+        flow = np.full_like(first, 255) if is_frozen else estimate_flow_image(*pair)
+        (first,) = degrade(frame_rng, first)
+        if frame_rng.random() < data.recolor:
+            first = recolor(frame_rng, first, objects)
+        if frame_rng.random() < data.clutter and self.scenes:
+            texture = self.scenes.backgrounds[int(frame_rng.integers(len(self.scenes.backgrounds)))]
+            first, visible = add_clutter(frame_rng, first, objects, read_image(texture))
+            mask, sources = np.where(visible == objects, mask, 0).astype(np.uint8), (*sources, str(texture))
+        if self._config.model.encoder != "dinov2":
+            return Sample(first, flow, mask, sources)
+        return Sample(first, flow, mask, sources, features=load_features(first, data.cache and data.root / data.cache))
+
+    def _compose(
+        self, frame_rng: np.random.Generator, rng: np.random.Generator, size: tuple[int, int], is_frozen: bool
+    ) -> _Pair:
+        assert self._composer is not None
+        compose = self._composer.still if frame_rng.random() < self._config.data.still else self._composer
+        composition = compose(frame_rng, size)
+        first, labels = composition.render()
+        moving = set() if is_frozen else choose_moving(rng, composition)
+        second = first if is_frozen else render_next_frame(rng, composition, moving)
+        mask = select_main_objects(labels, composition.kinds, moving)
+        return first, second, (labels > 0) * np.uint8(255), mask, composition.sources
+
+    def _crop_video(self, frame_rng: np.random.Generator, rng: np.random.Generator, size: tuple[int, int]) -> _Pair:
+        index = int(frame_rng.choice(len(self.videos), p=self._weights))
+        video, by_step, data = self.videos[index], self._pairs[index], self._config.data
+        nearest = by_step[min(by_step)]
+        first_path = nearest[frame_rng.integers(len(nearest))][0]
+        later = [second for pairs in by_step.values() for first, second in pairs if first == first_path]
+        second_path = later[rng.integers(len(later))]
+        first, second, mask = read_image(first_path), read_image(second_path), video.mask(first_path)
+        if not first.shape[:2] == second.shape[:2] == mask.shape:
+            raise InputError(f"{first_path}: differs in size from the next frame or its mask; replace it")
+        focus = random_object_point(frame_rng, mask) if frame_rng.random() < data.close else None
+        crop = random_crop(frame_rng, (mask.shape[1], mask.shape[0]), size, focus, data.zoom)
+        mask = warp_image(mask, crop, size, nearest=True)
+        second = warp_image(second, draw_camera(rng, size) @ crop, size)
+        return warp_image(first, crop, size), second, mask, mask, (str(first_path), str(second_path))
