@@ -5,13 +5,15 @@
 The folder has everyday clips, as for `everyday.py`, or is a dataset in the DAVIS layout. The person takes the frame
 with the lowest J, and clicks where its error is thickest, to add or to remove. On everyday clips the score is J, and
 the person stops once a clip is whole; on a dataset it is J&F by the official protocol. Times are processor seconds:
-until the clicked frame is there, after `Session.prepare`, and for each of the other frames.
+until the clicked frame is there, after `Session.prepare`, and for each of the other frames. A `!` marks a
+click that gave a warning.
 """
 
 from __future__ import annotations
 
 import argparse
 import time
+import warnings
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
@@ -29,6 +31,7 @@ from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps
 from isomer.pipeline.store import create_results
+from isomer.tracking.click_checks import CorrectionWarning
 from isomer.tracking.geometry import depth_in
 
 Masks = Mapping[int, Mask]
@@ -42,6 +45,7 @@ class Score(NamedTuple):
     worst: float  # lowest J of a frame
     click_seconds: float = np.nan
     frame_seconds: float = np.nan
+    has_warned: bool = False
 
 
 def jaccard(mask: Mask, truth: Mask) -> float:
@@ -79,12 +83,15 @@ def click_through(frames: FrameSource, session: Session, truth: Masks, clicks: i
         index, x, y, remove = choose_click(masks, truth)
         next(session.prepare(index))
         start = time.process_time()
-        session.click(index, x, y, remove=remove)
-        clicked = time.process_time()
-        session.finish()
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always", CorrectionWarning)
+            session.click(index, x, y, remove=remove)
+            clicked = time.process_time()
+            session.finish()
+        has_warned = any(item.category is CorrectionWarning for item in caught)
         seconds = clicked - start, (time.process_time() - clicked) / len(masks)
         masks = read_masks()
-        scores.append(Score(*score_masks(masks, truth, is_dataset)[:2], *seconds))
+        scores.append(Score(*score_masks(masks, truth, is_dataset)[:2], *seconds, has_warned))
     return scores + [Score(*scores[-1][:2])] * (clicks + 1 - len(scores))
 
 
@@ -132,8 +139,9 @@ def main() -> None:
             rows.append(click_through(frames, session, truth, arguments.clicks, is_dataset=path.is_dir()))
             if arguments.sheets:
                 write_sheet(arguments.sheets / f"{name}.png", frames, session)
-        print(f"| {name} | {' | '.join(f'{s.accuracy:.1f} ({100 * s.worst:.0f})' for s in rows[-1])} |", flush=True)
-    accuracy, worst, click_seconds, frame_seconds = np.transpose(rows, (2, 0, 1))
+        cells = (f"{score.accuracy:.1f} ({100 * score.worst:.0f}){'!' * score.has_warned}" for score in rows[-1])
+        print(f"| {name} | {' | '.join(cells)} |", flush=True)
+    accuracy, worst, click_seconds, frame_seconds, _ = np.transpose(rows, (2, 0, 1))
     print(f"| **mean** | {' | '.join(f'{value:.1f}' for value in accuracy.mean(0))} |")
     print(f"| **whole** | {' | '.join(map(str, (worst >= WHOLE).sum(0)))} |")
     if np.isfinite(click_seconds).any():

@@ -74,6 +74,7 @@ def test_a_project_lists_its_objects(project: Path, capsys: pytest.CaptureFixtur
     assert len(capsys.readouterr().out.splitlines()) == 4
 
 
+@pytest.mark.filterwarnings("ignore:.*next to nothing")  # the second click repeats the first
 def test_an_object_added_by_a_correction_is_listed(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for arguments, message in ((["--object", "4"], "object 4 is new"), (["--object", "4"], "2 corrections\n")):
         assert main(["correct", str(project), "--add", "0.9,0.1@0.5s", *arguments]) == 0
@@ -252,7 +253,8 @@ def test_an_empty_mask_means_that_no_object_is_visible(project: Path, tmp_path: 
 
 def test_a_box_smaller_than_a_pixel_changes_nothing(project: Path) -> None:
     before = masks(project)[10]
-    assert main(["correct", str(project), "--box", "0.5,0.5,0.0001,0.0001@10", "-q"]) == 0
+    with pytest.warns(UserWarning, match="the box changes nothing"):
+        assert main(["correct", str(project), "--box", "0.5,0.5,0.0001,0.0001@10", "-q"]) == 0
     np.testing.assert_array_equal(masks(project)[10], before)
 
 

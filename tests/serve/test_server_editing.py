@@ -47,7 +47,7 @@ def test_a_click_answers_at_once_and_then_spreads_outward(erasing, tmp_path: Pat
     assert not has_object(client, address, 9)
     assert not masks(client, job).any()
     spread = client.get(f"{address}/corrections/progress").json()
-    assert spread == {"is_complete": True, "progress": 1, "reached": [[0, 9]], "error": None}
+    assert spread == {"is_complete": True, "progress": 1, "reached": [[0, 9]], "error": None, "warning": None}
 
 
 def test_a_new_click_interrupts_the_one_before(erasing) -> None:
@@ -205,3 +205,18 @@ def test_one_cutout_is_that_of_the_download(erasing, params: dict[str, Any]) -> 
     for frame in (0, 6):
         image = gray(client.get(f"{address}/cutout/{frame}", params=params).content)
         np.testing.assert_array_equal(image, gray(files[f"{frame:05d}.png"]))
+
+
+def test_the_progress_says_that_a_click_has_changed_nothing(start: Start, clip: Path) -> None:
+    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    job = wait(client, submit(client, clip))
+    address = f"/v1/jobs/{job['id']}/corrections"
+
+    def read_warning() -> str | None:
+        masks(client, job)  # waits for the tracking
+        return client.get(f"{address}/progress").json()["warning"]
+
+    client.post(address, json={"frame": 4, "remove": [[0.99, 0.01]]})
+    assert read_warning() == "frame 4: the click changes nothing, because no object is at its point; click on the mask"
+    client.delete(f"{address}/last")
+    assert read_warning() is None

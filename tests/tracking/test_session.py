@@ -98,7 +98,8 @@ def test_a_click_drops_a_whole_object_from_its_shot_only():
 
 def test_a_click_to_remove_on_the_background_changes_nothing():
     session = open_session(TRUTH)
-    session.click(1, 160, 10, remove=True)
+    with pytest.warns(UserWarning, match="changes nothing"):
+        session.click(1, 160, 10, remove=True)
     assert worst(session.masks(), 1, 2) == 1
 
 

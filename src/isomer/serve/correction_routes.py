@@ -17,12 +17,17 @@ from isomer.serve.result_routes import Coordinate
 
 
 class CorrectionProgress(BaseModel):
-    """How far the last correction, undo or redo has come; `reached` has the first and last frame of each run."""
+    """How far the last correction, undo or redo has come.
+
+    `reached` has the first and last frame of each run. `warning` says if a click has changed nothing, or much more than
+    its part.
+    """
 
     is_complete: bool
     progress: float
     reached: list[tuple[int, int]]
     error: str | None
+    warning: str | None = None
 
 
 class Meanings(BaseModel):

@@ -29,6 +29,7 @@ from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, preview_size, render_preview
 from isomer.serve.source import open_upload, shorten_paths
 from isomer.serve.worker_process import Report
+from isomer.tracking.click_checks import CorrectionWarning
 from isomer.tracking.prompt import Point
 from isomer.tracking.session import Session
 
@@ -64,6 +65,7 @@ class _Editing:
         self.session = job.open_session(frames, Results.open(job_results(job.folder)), job.options)
         self.tracking: Iterator[int] | None = None
         self.preparing: tuple[int, Iterator[None]] | None = None
+        self.warnings: list[str] = []  # about the last change of the corrections
 
     def follow(self, corrections: Sequence[dict[str, Any]]) -> None:
         """Undo, redo and add corrections until the session has these."""
@@ -71,6 +73,7 @@ class _Editing:
         requested = [Correction.from_dict(correction).to_dict() for correction in corrections]
         while (present := [correction.to_dict() for correction in results.corrections]) != requested:
             self.tracking = self.preparing = None
+            self.warnings.clear()
             undone = results.undone[0].correction if results.undone else None
             if present != requested[: len(present)]:
                 session.undo()
@@ -90,8 +93,12 @@ def apply(job: EditedJob, report: Report) -> None:
     _run(job, lambda _: None)
 
 
-def track(job: EditedJob, report: Report) -> tuple[list[int], int | None]:
-    """Track the corrections through some more frames; return these, and how many are left, None at the end."""
+def track(job: EditedJob, report: Report) -> tuple[list[int], int | None, str | None]:
+    """Track the corrections through some more frames.
+
+    Returns:
+        These frames; how many are left, None at the end; and the warnings about the last change so far, as lines.
+    """
 
     def step(editing: _Editing) -> tuple[list[int], int | None]:
         editing.tracking = editing.tracking or editing.session.track()
@@ -103,7 +110,8 @@ def track(job: EditedJob, report: Report) -> tuple[list[int], int | None]:
         editing.tracking = None
         return positions, None
 
-    return _run(job, step)
+    positions, pending = _run(job, step)
+    return positions, pending, "\n".join(_editings[job.folder].warnings) or None
 
 
 def prepare(job: EditedJob, position: int, report: Report) -> bool:
@@ -149,18 +157,21 @@ def close(folder: Path, report: Report | None = None) -> None:
 
 def _run(job: EditedJob, step: Callable[[_Editing], _T]) -> _T:
     """Take a step in the session of a job; after an error the next one begins with what is on disk."""
-    with shorten_paths(job.folder), warnings.catch_warnings():
-        warnings.simplefilter("ignore", UserWarning)  # not for the log: clients find empty frames in the timeline
+    with shorten_paths(job.folder), warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("ignore", UserWarning)  # the job has those about its video
+        warnings.simplefilter("always", CorrectionWarning)
         editing = _editings.pop(job.folder) if job.folder in _editings else _Editing(job)
         _editings[job.folder] = editing  # last, as the one used most recently
         if len(_editings) > MAX_SESSIONS:
             close(next(iter(_editings)))
         try:
             editing.follow(job.corrections)
-            return step(editing)
+            result = step(editing)
         except BaseException:
             close(job.folder)
             raise
+    editing.warnings += [str(item.message) for item in caught if item.category is CorrectionWarning]
+    return result
 
 
 def _add(session: Session, content: dict[str, Any]) -> None:
@@ -180,7 +191,8 @@ def _trace(mask: Mask) -> Outline:
 
 def _correct_alone(job: EditedJob, position: int) -> tuple[Frame, Results]:
     """Return a frame of a running job, and temporary results of only this frame with its corrections."""
-    with shorten_paths(job.folder):
+    with shorten_paths(job.folder), warnings.catch_warnings():
+        warnings.simplefilter("ignore", CorrectionWarning)  # they come when the job is done and is corrected
         [frame] = read_frames(open_upload(job.folder, job.limits), position, position + 1)
         growing, results = Results.open(job_results(job.folder)), Results(threshold=job.options.threshold)
         results.append(growing.frame_times[position], growing.maps[position], growing.main_maps[position])

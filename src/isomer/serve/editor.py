@@ -30,6 +30,7 @@ class Spread:
     progress: float = 0.0  # from 0 to 1; it only rises
     is_complete: bool = False
     error: str | None = None  # reason why it has stopped
+    warning: str | None = None  # lines that say that it has changed nothing, or more than was meant
 
 
 class Editor:
@@ -167,7 +168,7 @@ class Editor:
 
     async def _take_step(self, job: Job, spread: Spread) -> None:
         try:
-            frames, pending = await self._run(job, edit_tasks.track)
+            frames, pending, spread.warning = await self._run(job, edit_tasks.track)
         except InputError as error:
             spread.error = str(error)
             return

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import reduce
 
 import numpy as np
 
@@ -14,9 +15,11 @@ from isomer.tracking.geometry import (
     cell_at,
     contact,
     coverage,
+    depth_in,
     distance_to,
     draw_box,
     draw_points,
+    measure_fringe,
     subtract,
 )
 from isomer.tracking.layers import Layers
@@ -26,6 +29,7 @@ from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals, Whole, select_likely
 
 _TOUCH = 4  # distance in pixels within which a point or a mask touches a mask
+_MIN_WHOLE = 0.1  # area of an object, as a fraction of that of the best one, below which it is a speck
 
 
 class ClickReader:
@@ -99,20 +103,28 @@ class ClickReader:
         return thing._replace(logits=np.where(added & ~touched_regions(added, clicked), -CERTAIN, thing.logits))
 
     def _rank_removed(self, prompt: Prompt) -> list[Whole]:
-        """Return the things at the points, without the best whole elsewhere, which stays whatever is meant."""
+        """Return the things at the points, without the wholes beside them, which stay whatever is meant."""
         if not self._find_clicked(prompt.remove[0]):
             return []
         clicked, shown = draw_points(prompt.remove, self._shape), self.layers.mask
         close_up, add = self._look(prompt.position, clicked), self._recall(prompt.remove, is_shown=True)
         region = touched_regions(shown, distance_to(clicked) <= _TOUCH)
         proposals = Proposals(close_up, shown, prompt.remove, add)
+        unprompted = list(proposals.unprompted)
         candidates = proposals.candidates + close_up.decode(add, prompt.remove, box_around(shown))
         candidates += close_up.decode(prompt.remove, add, box_around(region))
-        elsewhere = (c for c in candidates if not c.mask[clicked].any() and coverage(shown, c.mask) > 0.5)
-        stays = next((whole.candidate.mask for whole in proposals.rank(elsewhere)), np.zeros_like(shown))
-        things = self._filter(candidates, prompt.remove, add)
+        if not np.array_equal(region, shown):
+            unprompted += close_up.decode(box=box_around(region))
+            candidates += close_up.decode(add, prompt.remove, box_around(region))
+
+        def rank_shown(group: Iterable[Candidate]) -> list[Mask]:
+            return [whole.candidate.mask for whole in proposals.rank(c for c in group if coverage(shown, c.mask) > 0.5)]
+
+        elsewhere = rank_shown(candidate for candidate in candidates if not candidate.mask[clicked].any())
+        stays = _find_staying(prompt.remove[0], _select_apart(rank_shown(unprompted)), elsewhere, shown)
+        things = (c for c in self._filter(candidates, prompt.remove, add) if _is_inside(prompt.remove[0], c.mask))
         apart = [thing for thing in things if coverage(thing.mask, stays) < RULES.min_share]
-        # SAM 2 sees no thing of its own in a fringe: then what lies beside the whole goes.
+        # SAM 2 finds no thing of its own in a fringe: then what lies beside the wholes goes.
         apart = apart or [Candidate(np.where(touched_regions(shown & ~stays, clicked), CERTAIN, -CERTAIN), 0)]
         return proposals.rank(Candidate(np.where(stays, -CERTAIN, c.logits), c.quality) for c in apart)
 
@@ -181,3 +193,44 @@ class ClickReader:
         cell = cell_at(point, self._shape)
         is_near = self.layers.mask.any() and distance_to(self.layers.mask)[cell] <= _TOUCH
         return int(self.layers.owners[cell]) if is_near else 0
+
+
+def _is_inside(point: Point, mask: Mask) -> bool:
+    """Whether a point is on a mask and not on its fringe, where the gap beside the thing may as well be meant."""
+    if not mask[cell := cell_at(point, mask.shape)]:
+        return False
+    depth = depth_in(mask)
+    return bool(depth[cell] > min(measure_fringe(mask), depth.max() / 2))
+
+
+def _are_apart(mask: Mask, other: Mask) -> bool:
+    return max(coverage(mask, other), coverage(other, mask)) < RULES.min_share
+
+
+def _select_apart(masks: Iterable[Mask]) -> list[Mask]:
+    """Return the masks that neither overlap an earlier one nor are a speck beside the first."""
+    selected: list[Mask] = []
+    for mask in masks:
+        is_speck = bool(selected) and np.count_nonzero(mask) < _MIN_WHOLE * np.count_nonzero(selected[0])
+        if not is_speck and all(_are_apart(mask, other) for other in selected):
+            selected.append(mask)
+    return selected
+
+
+def _find_staying(point: Point, wholes: Sequence[Mask], elsewhere: Sequence[Mask], shown: Mask) -> Mask:
+    """Return the pixels that a point to remove must leave.
+
+    Args:
+        point: The point.
+        wholes: The objects of the frame, as SAM 2 outlines them without the point.
+        elsewhere: Masks that do not have the point, the best first. Given a point off an object but in its middle,
+            SAM 2 returns half of the object, or all with a hole; so these alone do not tell what the point is on.
+        shown: The mask of the frame.
+    """
+    clicked = next((whole for whole in wholes if _is_inside(point, whole)), None)
+    others = [whole for whole in wholes if whole is not clicked]
+    if clicked is not None and others:  # one of several objects may go as a whole
+        elsewhere = [mask for mask in elsewhere if _are_apart(mask, clicked)]
+    elif clicked is not None:  # of the only object rather a part is meant, unless no more than a wheel would stay
+        elsewhere = [m for m in elsewhere if _are_apart(m, clicked) or coverage(m, clicked) >= RULES.min_share]
+    return reduce(np.logical_or, _select_apart([*elsewhere, *others]), np.zeros_like(shown))

@@ -12,26 +12,32 @@ from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask
 from isomer.results import Results
+from isomer.tracking.click_checks import find_taken_over, list_other_objects
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Prompt
 from isomer.tracking.tracker import TrackedFrame, Tracker
 
 
-def track_erasure(tracker: Tracker, prompt: Prompt, read_mask: Callable[[int], Mask]) -> Iterator[TrackedFrame]:
-    """Yield what to erase in all frames, given their masks; the prompt's frame has lost it already.
+def track_erasure(tracker: Tracker, prompt: Prompt, read_layers: Callable[[int], Layers]) -> Iterator[TrackedFrame]:
+    """Yield what to erase in all frames, given how they are now; the prompt's frame has lost it already.
 
     From a part, SAM 2 may go over to the whole, so what stays in that frame is tracked too. Where that is absent, it
-    may go over to the erased thing in turn: of pixels that both claim, the one decides whose area has changed less.
+    may go over to the erased thing in turn. So pixels that both claim stay only if the area of what stays has changed
+    less, or if they are one of the other objects of the prompt's frame.
     """
     assert prompt.mask is not None
-    rest = read_mask(prompt.position)
-    kept = tracker.track([Prompt(prompt.position, 1, mask=rest)], read_mask)  # in the same order; none without a rest
+    clicked = read_layers(prompt.position)
+    rest, others = clicked.mask, list_other_objects(prompt, clicked)
+    # In the same order; none without a rest.
+    kept = tracker.track([Prompt(prompt.position, 1, mask=rest)], lambda position: read_layers(position).mask)
     for frame in tracker.track([prompt], lambda _: np.zeros_like(rest)):
         if other := next(kept, None):
-            stays = resize_map(other.probability, *frame.probability.shape) >= 0.5
-            if _compare_areas(stays, rest) >= _compare_areas(frame.probability >= 0.5, prompt.mask):
-                yield frame._replace(probability=np.where(stays, 0, frame.probability))
-                continue
+            probability, stays = resize_map(frame.probability, *rest.shape), resize_map(other.probability, *rest.shape)
+            thing, is_kept = probability >= 0.5, stays >= 0.5
+            protected = find_taken_over(thing & is_kept, read_layers(frame.position), others)
+            if _compare_areas(is_kept, rest) >= _compare_areas(thing, prompt.mask):
+                protected |= is_kept
+            frame = frame._replace(probability=probability * ~protected)
         yield frame
 
 

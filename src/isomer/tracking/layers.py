@@ -17,6 +17,7 @@ from isomer.tracking.prompt import Effect, Prompt
 from isomer.tracking.rules import RULES
 
 _BORDER = np.ones((9, 9), np.uint8)  # the soft border of a region stays or goes with it
+_MIN_OWNED = 0.1  # an object's part of a thing, relative to the largest part, below which it only borders on it
 _CRACK = np.ones((5, 5), np.uint8)  # a narrower gap is a crack, as between two objects that a click has split
 
 
@@ -62,12 +63,14 @@ class Layers:
             else:
                 probability, mask = np.where(scraps, self.probability, probability), mask | scraps
         touched = touched_regions(others, mask)
-        stays = (others & ~touched) | subtract(touched, mask) | self._select_own(prompt.effect, own, mask)
+        is_addition = prompt.effect is Effect.EXTEND and not prompt.source_id  # which leaves others their outlines
+        beside = touched & ~mask if is_addition else subtract(touched, mask)
+        stays = (others & ~touched) | beside | self._select_own(prompt.effect, own, mask)
         ids = np.where(mask, prompt.object_id, owners * stays).astype(np.uint8)
         total = np.maximum(probability, keep_part(self.probability, self.mask, stays))
-        # Adding and selecting make no holes or cracks: SAM 2 leaves out ties and badges.
+        # Adding takes nothing away, and selecting makes no holes or cracks: SAM 2 leaves out ears, ties and badges.
         if prompt.effect in (Effect.EXTEND, Effect.TRIM) and prompt.add and not prompt.remove:
-            is_inside = self.mask & _enclose(ids > 0)
+            is_inside = self.mask if prompt.effect is Effect.EXTEND else self.mask & _enclose(ids > 0)
             total = np.where(is_inside, np.maximum(total, self.probability), total)
             ids = np.where(is_inside, extend_labels(ids), ids)
         # Regions that were too small for an ID get none.
@@ -82,7 +85,10 @@ class Layers:
         if not touched.any():
             return
         rest = subtract(touched, thing)
-        stays = (self.mask & ~touched) | (rest & ~_find_scraps(rest, thing & touched))
+        # The fringe and the scraps of an object that only borders on the thing are its own.
+        counts = np.bincount(self.owners[thing & touched])
+        is_other = ~np.isin(self.owners, np.flatnonzero(counts >= _MIN_OWNED * counts.max()))
+        stays = (self.mask & (~touched | (is_other & ~thing))) | (rest & ~_find_scraps(rest, thing & touched))
         labels = self._labels * resize_labels(stays.view(np.uint8), self._labels.shape)
         self._results.write(
             self._position,
@@ -99,10 +105,10 @@ class Layers:
             return mask if effect is Effect.REPLACE else own
         if effect in (Effect.TRIM, Effect.REPLACE):
             return np.zeros_like(own)
-        apart = own & ~touched_regions(own, mask)
         if effect is Effect.REDRAW:
-            return select_certain(apart, self.probability)
-        return apart | select_certain(subtract(own & ~apart, mask), self.probability)
+            return select_certain(own & ~touched_regions(own, mask), self.probability)
+        apart = own & ~touched_regions(own, mask)
+        return apart | subtract(own & ~apart, mask)
 
     def _owned_by(self, ids: Collection[int]) -> Mask:
         is_owned = np.zeros(256, bool)

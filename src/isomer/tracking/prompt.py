@@ -23,7 +23,7 @@ Box = tuple[float, float, float, float]
 class Effect(str, Enum):
     """What a tracked mask does to the pixels that its object had in a frame."""
 
-    EXTEND = "extend"  # they stay, except a fringe around the mask and uncertain regions
+    EXTEND = "extend"  # they stay; with points to remove, except a fringe around the mask
     REDRAW = "redraw"  # the regions that the mask touches go, and uncertain ones
     TRIM = "trim"  # they go, unless the tracker has lost the object
     REPLACE = "replace"  # they go

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import warnings
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from numbers import Integral
@@ -22,6 +21,7 @@ from isomer.networks.sam2 import load_sam2
 from isomer.objects.corrections import Correction
 from isomer.results import Results
 from isomer.runtime import Runtime
+from isomer.tracking.click_checks import ClickGuard, describe_excess, describe_outcome, is_click, warn
 from isomer.tracking.clicks import ClickReader
 from isomer.tracking.drawing import draw_tracked, track_erasure
 from isomer.tracking.geometry import cell_at
@@ -35,6 +35,9 @@ from isomer.tracking.tracker import TrackedFrame, Tracker
 
 class Session:
     """Select and correct the objects of a video with clicks; a context manager. One thread uses it at a time.
+
+    A click that changes nothing, or much more than its part, gives a `UserWarning`: at once for its own frame, and at
+    the end of `track` for the others.
 
     Args:
         frames: RGB images, uint8 [H, W, 3], in a list or an array; or `Frame`s that can be read again, such as
@@ -201,13 +204,15 @@ class Session:
         self._restart()
         used_ids = [*(obj.id for obj in step.objects), *(max(p.object_id, p.rest_id) for p in self._list_prompts())]
         free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
+        problems = []
         try:
             for prompt in _split(correction, position):
                 if any(_selects(Prompt.from_dict(earlier), prompt) for earlier in step.prompts):
                     continue
                 hides_all = not prompt.object_id and prompt.mask is not None and not prompt.mask.any()
                 for object_id in object_ids(self.results.labels[position]) if hides_all else [prompt.object_id]:
-                    self._apply(replace(prompt, object_id=object_id, effect=effect), free_id, correction.meaning)
+                    addressed = replace(prompt, object_id=object_id, effect=effect)
+                    problems.append(self._apply(addressed, free_id, correction.meaning))
             if correction.redraw and not correction.changes_frame:
                 self._propose_redrawing(position, correction.object_id)
         except BaseException:
@@ -215,13 +220,20 @@ class Session:
             self.results.undone.clear()
             raise
         self.results.commit(is_complete=False)
+        if not step.prompts and correction.box:
+            problems.append("the box changes nothing; draw a larger one")
+        elif not step.prompts and correction.remove:
+            subject = f"object {correction.object_id} is not" if correction.object_id else "no object is"
+            problems.append(f"the click changes nothing, because {subject} at its point; click on the mask")
+        for problem in filter(None, problems):
+            warn(correction.frame, problem)
         return int(step.prompts[0]["object_id"]) if step.prompts else 0
 
-    def _apply(self, prompt: Prompt, free_id: int, meaning: int) -> None:
-        """Complete a user's prompt, store it in the last step, and change its frame."""
+    def _apply(self, prompt: Prompt, free_id: int, meaning: int) -> str | None:
+        """Complete a user's prompt, store it in the last step, and change its frame; return a warning, if any."""
         reader = self._open_reader(prompt.position, free_id)
         if not (answer := reader.read(prompt, meaning)):
-            return
+            return None
         layers, (complete, logits) = reader.layers, answer
         if complete.object_id > MAX_ID:
             raise InputError(f"no free object ID; correct one of the {MAX_ID} objects")
@@ -233,6 +245,9 @@ class Session:
         if prompt.mask is not None and not prompt.mask.any():  # the object is hidden in this frame only
             complete = replace(complete, effect=Effect.EXTEND)
         self.results.steps[-1].prompts.append(complete.to_dict())
+        if not is_click(complete):
+            return None
+        return describe_excess(complete, layers, Layers(self.results, prompt.position, layers.mask.shape))
 
     def _open_reader(self, position: int, free_id: int) -> ClickReader:
         tracker = self._open_tracker(position)
@@ -247,11 +262,10 @@ class Session:
         )
         self.results.steps[-1].prompts += [prompt.to_dict() for prompt in prompts]
         if not self.results.steps[-1].prompts:
-            self._warn_unclear(position)
+            warn(*self._describe_unclear(position))
 
-    def _warn_unclear(self, position: int) -> None:
-        index = self.results.frame_times[position].index
-        warnings.warn(f"frame {index}: no clear object to redraw; add a point on it first", stacklevel=2)
+    def _describe_unclear(self, position: int) -> tuple[int, str]:
+        return self.results.frame_times[position].index, "no clear object to redraw; add a point on it first"
 
     # Tracking
 
@@ -280,23 +294,26 @@ class Session:
         ]
 
     def _run(self, tasks: Sequence[Sequence[Prompt]]) -> Iterator[int]:
+        problems = []
         for count, task in enumerate(tasks, 1):
             # The frames of later corrections show these already.
             corrected = {later[0].position for later in tasks[count:] if _is_about(later[0], task[0])}
-            yield from self._run_task(task, corrected, {later[0].position for later in tasks[count:]})
+            problems += yield from self._run_task(task, corrected, {later[0].position for later in tasks[count:]})
         self.results.commit()
         self._restart()
-        self._warn_if_emptied()
+        if (correction := self.results.steps[-1].correction) and (outcome := describe_outcome(self.results)):
+            problems.append((correction.frame, outcome))
+        for frame, problem in problems:
+            warn(frame, problem)
 
-    def _warn_if_emptied(self) -> None:
-        """Warn if the last correction has left frames without any object; a mask asks for that itself."""
-        results, correction = self.results, self.results.steps[-1].correction
-        if correction and not correction.mask and (count := results.count_emptied(len(results.steps) - 1)):
-            problem = f"the correction leaves no object in {count} of {len(results)} frames; undo it if that is wrong"
-            warnings.warn(f"frame {correction.frame}: {problem}", stacklevel=2)
+    def _run_task(
+        self, prompts: Sequence[Prompt], corrected: set[int], waiting: set[int]
+    ) -> Generator[int, None, list[tuple[int, str]]]:
+        """Track one object through its shot; later prompts wait in some frames, and have corrected it in some.
 
-    def _run_task(self, prompts: Sequence[Prompt], corrected: set[int], waiting: set[int]) -> Iterator[int]:
-        """Track one object through its shot; later prompts wait in some frames, and have corrected it in some."""
+        Returns:
+            Warnings, each with the index of its frame.
+        """
         prompt = prompts[0]
         tracker = self._open_tracker(prompt.position)
         is_user = len(prompts) == 1 and prompt.mask is not None and len(self.results.steps) > 1
@@ -308,10 +325,17 @@ class Session:
             # Not of the object that a thing is split from: in a close-up of a group, SAM 2 goes over to a neighbor.
             return self._read_layers(tracker, position).mask_of(prompt.object_id)
 
+        read_layers = partial(self._read_layers, tracker)
         if prompt.effect is Effect.ERASE:
-            frames = track_erasure(tracker, prompt, lambda position: self._read_layers(tracker, position).mask)
+            if prompt.mask is not None and prompt.position not in waiting:
+                # An earlier correction that was tracked only after this click may have drawn the thing again.
+                read_layers(prompt.position).draw(prompt, prompt.mask.astype(np.float32))
+            frames = track_erasure(tracker, prompt, read_layers)
         else:
             frames = tracker.track(prompts, read_mask, earlier)
+        guard = ClickGuard(prompt, read_layers)
+        if is_user and is_click(prompt):
+            frames = guard(frames)
         if is_user and prompt.mask is not None and not prompt.mask.any():
             nearest = sorted(tracker.shot.positions, key=lambda position: abs(position - prompt.position))
             positions = nearest if prompt.effect is Effect.REPLACE else nearest[:1]
@@ -322,7 +346,8 @@ class Session:
             is_clear = True
             yield position
         if not is_clear and len(self.results.steps) > 1:
-            self._warn_unclear(prompt.position)
+            return [self._describe_unclear(prompt.position)]
+        return [(self.results.frame_times[prompt.position].index, problem) for problem in guard.list_problems()]
 
     def _find_painted(self, object_id: int) -> set[int]:
         """Return the positions of the frames whose last correction of an object is a mask."""

@@ -39,6 +39,7 @@ class Proposals:
 
     Attributes:
         candidates: All masks.
+        unprompted: Those that do not depend on the user's points.
     """
 
     def __init__(self, close_up: CloseUp, area: Mask, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> None:
@@ -47,6 +48,7 @@ class Proposals:
         self._area, box = area[:: self._step, :: self._step], box_around(area)
         answers = {point: close_up.decode([point]) for point in spread_points(area, _POINTS)}
         self.candidates = close_up.decode(box=box)
+        self.unprompted = self.candidates + [candidate for answer in answers.values() for candidate in answer]
         if add:
             answers[add[0]] = close_up.decode(add, remove)
             self.candidates += close_up.decode(add, remove, box)

@@ -126,8 +126,10 @@ export class OpenJob {
   async #followSpread() {
     const { preview } = this;
     const hasReached = () => this.spread?.reached.some(([first, last]) => first <= preview.index && preview.index <= last);
+    const { revision } = this.edits;
+    let spread;
     try {
-      for (let spread; !(spread = await this.#read("corrections/progress")).is_complete && !spread.error; ) {
+      while (!(spread = await this.#read("corrections/progress")).is_complete && !spread.error) {
         const hadReached = hasReached();
         this.spread = spread;
         if (hasReached() && !hadReached && !preview.isPlaying) preview.showStills();
@@ -135,6 +137,7 @@ export class OpenJob {
         await sleep(POLL_MS, this.signal);
       }
       if (this.spread && !hasReached()) preview.showStills();
+      if (spread.warning && revision) showNotice(spread.warning); // not about a change from before the page was opened
     } finally {
       this.spread = null;
       this.onState();

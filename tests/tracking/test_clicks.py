@@ -1,0 +1,150 @@
+"""A click changes only the object under it, and warns if it changes nothing or much more than its part."""
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
+
+from isomer import Session
+from isomer.cli.main import main
+from isomer.masks import iou
+from isomer.media.images.files import write_image
+from isomer.objects.tracked_object import FrameTime, objects_in
+from isomer.objects.video_objects import VideoObjects
+from isomer.results import Results
+
+COUNT, GREEN = 4, (40, 190, 60)
+LARGE, OTHER = MovingBox(RED, (120, 140), lambda n: (20, 20)), MovingBox(BLUE, (90, 140), lambda n: (210, 20))
+SMALL = MovingBox(GREEN, (14, 14), lambda n: (140, 80))  # it touches the large one
+ON_LARGE, ON_OTHER, ON_SMALL = (80, 90), (255, 90), (147, 87)
+
+pytestmark = pytest.mark.usefixtures("color_sam")
+
+
+def during(frames, color, size, corner):
+    return MovingBox(color, size, lambda n: corner if n in frames else None)
+
+
+def open_session(boxes, ids, certainty=255):
+    """Return a session in which the boxes have these IDs, 0 for missing ones, and the true labels."""
+    frames, truth = zip(*render_boxes(boxes, COUNT), strict=True)
+    labels, results = np.array([0, *ids], np.uint8)[np.array(truth)], Results()
+    for position, frame_labels in enumerate(labels):
+        results.append(FrameTime(position, position / 24), (frame_labels > 0) * np.uint8(certainty))
+    results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), ())
+    return Session([frame.image for frame in frames], results), np.array(truth)
+
+
+def read_masks(session, object_id=None):
+    return np.array(list(session.masks(object_id)))
+
+
+def test_a_click_on_a_wrong_part_of_one_of_two_objects_leaves_both():
+    session, truth = open_session([LARGE, SMALL, OTHER], [1, 1, 2])
+    session.click(1, *ON_SMALL, remove=True)
+    masks = read_masks(session)
+    assert masks[truth == 2].mean() < 0.2
+    assert masks[truth == 1].mean() > 0.99
+    assert masks[truth == 3].all()
+
+
+@pytest.mark.filterwarnings("ignore:.*next to nothing")
+def test_a_click_on_the_outline_of_one_of_two_objects_does_not_remove_it():
+    session, truth = open_session([LARGE, OTHER], [1, 2])
+    session.click(1, 22, 90, remove=True)
+    assert read_masks(session)[truth > 0].mean() > 0.98
+
+
+def test_removing_an_object_leaves_a_small_one_that_touches_it():
+    session, truth = open_session([OTHER, during(range(COUNT), GREEN, (10, 10), (200, 80)), LARGE], [1, 2, 3])
+    session.click(1, *ON_OTHER, remove=True)
+    masks = read_masks(session)
+    assert not masks[truth == 1].any()
+    assert masks[truth == 2].mean() > 0.85
+
+
+@pytest.mark.parametrize("is_tracked", [True, False])
+def test_a_selected_object_is_removed_whole_from_another_frame(is_tracked):
+    session, truth = open_session([LARGE, OTHER], [1, 1])
+    session.select(0, ON_OTHER[0] / WIDTH, ON_OTHER[1] / HEIGHT)
+    if is_tracked:
+        session.finish()
+    session.click(2, *ON_OTHER, remove=True)
+    np.testing.assert_array_equal(read_masks(session), truth == 1)
+
+
+def test_a_click_to_add_takes_nothing_away_from_an_uncertain_object():
+    ear, missing = during(range(COUNT), GREEN, (30, 30), (140, 20)), during(range(COUNT), RED, (120, 25), (20, 160))
+    session, truth = open_session([LARGE, ear, missing], [1, 1, 0], certainty=170)
+    before = read_masks(session)
+    session.click(1, 80, 172)
+    masks = read_masks(session)
+    assert masks[before].all()
+    assert masks[truth == 3].mean() > 0.9
+
+
+def test_a_click_to_add_does_not_take_over_another_object():
+    turning = during([0, 1], BLUE, (90, 140), (210, 20)), during([2, 3], RED, (90, 140), (210, 20))
+    session, truth = open_session([LARGE, *turning, during(range(COUNT), RED, (120, 25), (20, 160))], [1, 2, 2, 0])
+    session.click(0, 80, 172)
+    np.testing.assert_array_equal(read_masks(session, 2), np.isin(truth, (2, 3)))
+
+
+def test_a_removed_part_that_the_tracker_confuses_with_the_whole_leaves_it():
+    turning = during([0, 1], RED, (50, 60), (90, 60)), during([2, 3], GREEN, (50, 60), (90, 60))
+    session, truth = open_session([*turning, SMALL], [1, 1, 1])
+    session.click(0, *ON_SMALL, remove=True)
+    with pytest.warns(UserWarning, match="frame 0: the click leaves out 2 frames, where it would change much more"):
+        masks = read_masks(session)
+    assert masks[:2][truth[:2] == 3].mean() < 0.2
+    assert masks[np.isin(truth, (1, 2))].mean() > 0.99
+
+
+def test_an_added_part_that_the_tracker_confuses_with_the_background_adds_none():
+    body, paw = during(range(COUNT), RED, (30, 30), (140, 80)), during(range(COUNT), RED, (30, 12), (140, 110))
+    session, truth = open_session([during([2, 3], RED, (300, 180), (10, 6)), body, paw], [0, 1, 0])
+    session.click(0, 155, 116)
+    with pytest.warns(UserWarning, match="leaves out 2 frames"):
+        masks = read_masks(session)
+    assert masks[:2][truth[:2] == 3].mean() > 0.8
+    assert masks[truth == 1].mean() < 0.01
+
+
+def test_a_thing_that_grows_is_followed_with_a_warning():
+    sides, body = (30, 40, 50, 66), during(range(COUNT), RED, (70, 70), (20, 60))
+    growing = [during([n], BLUE, (side, side), (240 - side // 2, 90 - side // 2)) for n, side in enumerate(sides)]
+    session, truth = open_session([body, *growing], [1, 2, 2, 2, 2])
+    session.click(0, 240, 90, remove=True)
+    with pytest.warns(UserWarning, match="changes much more than its part in 1 frame; undo"):
+        assert iou(read_masks(session), truth == 1) > 0.99
+
+
+@pytest.mark.parametrize(
+    ("boxes", "ids", "remove", "message"),
+    [
+        ([LARGE, OTHER], [1, 2], True, "frame 1: the click removes 57 % of the mask; undo"),
+        ([LARGE, during([1], RED, (120, 40), (20, 20))], [0, 1], False, "the click more than doubles object 1; undo"),
+        ([OTHER], [1], True, "the click changes nothing, because no object is at its point"),
+    ],
+)
+def test_the_clicked_frame_gives_its_warning_at_once(boxes, ids, remove, message):
+    session, _ = open_session(boxes, ids)
+    with pytest.warns(UserWarning, match=message):
+        session.click(1, *ON_LARGE, remove=remove)
+
+
+def test_a_click_to_add_what_is_there_warns_unless_other_frames_gain():
+    session, _ = open_session([LARGE], [1])
+    session.click(1, *ON_LARGE)
+    with pytest.warns(UserWarning, match="frame 1: the click changes next to nothing"):
+        session.finish()
+
+    session, truth = open_session([LARGE, during([3], RED, (120, 40), (20, 20))], [1, 0])
+    session.click(1, *ON_LARGE)
+    assert iou(read_masks(session)[3], truth[3] > 0) > 0.95
+
+
+def test_the_command_gives_the_warning(tmp_path, color_network):
+    for frame, _ in render_boxes([OTHER], 2):
+        write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image)
+    with pytest.warns(UserWarning, match="frame 1: the click changes nothing"):
+        assert main(["correct", str(tmp_path / "clip"), "--remove", "80,90@1", "-q"]) == 0
