@@ -80,8 +80,8 @@ class _Photograph(NamedTuple):
     weight: float
     name: str  # of its object, as in COCO
     area: float  # of its object, as a fraction
-    is_whole: bool  # whether no border cuts its object
-    is_bust: bool  # whether only the lower border does
+    is_whole: bool  # whether the borders cut little of its object
+    is_bust: bool  # whether mainly the lower border does
 
     @property
     def kind(self) -> Kind:
@@ -113,8 +113,10 @@ class Composer:
             named = {row.name: row.things[0] for row in read_label_table(folder.path) if row.things}
             for files in folder.pairs:
                 mask = read_image_mask(files[1]) > 0
-                *others, is_cut_below = (side.mean() > 0.06 for side in (mask[1], mask[:, 1], mask[:, -2], mask[-2]))
-                shape = (not any(others) and not is_cut_below, not any(others) and bool(is_cut_below))
+                top, left, right, bottom = (side.mean() for side in (mask[1], mask[:, 1], mask[:, -2], mask[-2]))
+                # A short cut at one side looks as if something hid the rest, and few vehicles have none.
+                is_whole = max(top, bottom, min(left, right)) < 0.1 and max(left, right) < 0.36
+                shape = bool(is_whole), bool(top < 0.1 <= bottom and max(left, right) < 0.25)
                 name = named.get(files[0].stem, default)
                 self.photographs.append(_Photograph(files, weight / len(folder), name, float(mask.mean()), *shape))
         whole = [each for each in self.photographs if each.is_whole]
