@@ -44,8 +44,8 @@ data:
 optimizer:
   steps: 4000
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
-  learning_rate: 1e-3
-  encoder_learning_rate: 1e-3  # what is trained of the encoders starts from random weights
+  learning_rate: 1.5e-3
+  encoder_learning_rate: 1.5e-3  # what is trained of the encoders starts from random weights
   weight_decay: 0.05
   warmup: 100
   schedule: trapezoid

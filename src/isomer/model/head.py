@@ -56,6 +56,12 @@ class Head(nn.Module):
         self.linear_project = _ConvNormReLU(width, width // 4, 3)
         self.linear_saliency_pred = nn.Conv2d(width // 4, 1, 1)
 
+    @torch.no_grad()
+    def enlarge_logits(self) -> None:
+        """Start with logits of full range: the few channels of a narrow head take many steps to reach it."""
+        weight = self.linear_saliency_pred.weight.view(-1)
+        weight[0::2], weight[1::2] = 1, -1
+
     def forward(self, c1: Tensor, c2: Tensor, c3: Tensor, c4: Tensor) -> Tensor:
         """Return logits [B, 1, H, W] from maps [B, C_i, H / s_i, W / s_i], s = 4, 8, 16, 32."""
         # A 1x1 convolution commutes with upsampling and can be merged with the projection before it. So linear_fuse is

@@ -53,6 +53,8 @@ class Isomer(nn.Module):
         # Not a list, for the names in published checkpoints.
         self.fusion_module0, self.fusion_module1, self.fusion_module2, self.fusion_module3 = stages
         self.decode_head = Head(channels, config.head_width)
+        if is_narrow:
+            self.decode_head.enlarge_logits()
         narrow(self, config.hidden)
 
     def forward(self, frame: Tensor, flow: Tensor, features: Tensor | None = None) -> Tensor:
