@@ -19,10 +19,12 @@ from isomer.masks import Logits
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
 
-SIDE = 448
-"""Side of the square to which images are resized: exactly four of the encoder's attention windows."""
+SIDE_STEP = 224
+"""Side in pixels of the encoder's largest attention window; the side of its input is a multiple."""
+SIDE = 2 * SIDE_STEP
+"""Usual side of the square to which images are resized."""
 MASK_SIDE = SIDE // 4
-"""Side of the masks that the network returns."""
+"""Side of the masks that the network returns for it."""
 
 
 class PointKind(IntEnum):
@@ -46,11 +48,16 @@ class Features(NamedTuple):
     middle: NDArray[np.float16]
     coarse: NDArray[np.float16]
 
+    @property
+    def mask_side(self) -> int:
+        """Side of the masks that the network returns, a quarter of the image's."""
+        return int(self.fine.shape[-1])
+
 
 class Proposal(NamedTuple):
     """One of the network's answers."""
 
-    logits: Logits  # [MASK_SIDE, MASK_SIDE]
+    logits: Logits  # square, see `Features.mask_side`
     quality: float  # the network's estimate of the IoU with the true mask
     pointer: NDArray[np.float32]  # description of the whole object, [256]
     is_visible: bool  # whether the object is in the image at all
@@ -68,16 +75,15 @@ class Sam2:
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
         self._encode, self._memorize, self._attend = (
-            load_network("sam2", runtime, part, is_static=False)
-            for part in ("encoder", "memory_encoder", "memory_attention")
+            load_network("sam2", runtime, part) for part in ("encoder", "memory_encoder", "memory_attention")
         )
         # The decoder takes little of the time, and in bfloat16 its masks can be far off.
         self._decode = load_network("sam2", replace(runtime, precision="float"), "decoder", is_static=False)
 
-    def encode(self, image: NDArray[np.uint8]) -> Features:
-        """Return the features of an RGB image, uint8 [H, W, 3]; this takes longer than all other steps together."""
-        interpolation = cv2.INTER_AREA if min(image.shape[:2]) > SIDE else cv2.INTER_CUBIC
-        outputs = self._encode({"image": cv2.resize(image, (SIDE, SIDE), interpolation=interpolation)})
+    def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
+        """Return the features of an RGB image, uint8 [H, W, 3], resized to a square; this is the slowest step."""
+        interpolation = cv2.INTER_AREA if min(image.shape[:2]) > side else cv2.INTER_CUBIC
+        outputs = self._encode({"image": cv2.resize(image, (side, side), interpolation=interpolation)})
         return Features(*(values.astype(np.float16) for values in outputs))
 
     def attend(self, features: Features, references: Sequence[Memory], previous: Memory | None = None) -> Features:
@@ -97,18 +103,19 @@ class Sam2:
         """Return four masks: the first for a prompt that is clear, the others for one with several meanings."""
         inputs = {name: values.astype(np.float32) for name, values in features._asdict().items()}
         mask = np.zeros((1, 1), np.float32) if mask is None else mask
-        inputs["mask"] = cv2.resize(mask, (MASK_SIDE, MASK_SIDE), interpolation=cv2.INTER_AREA)
+        inputs["mask"] = cv2.resize(mask, (features.mask_side,) * 2, interpolation=cv2.INTER_AREA)
         inputs["points"] = np.array(points or [(0, 0, PointKind.NOTHING)], np.float32)
         logits, qualities, pointers, visibility = self._decode(inputs)
         return [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility[0] > 0)) for n in range(4)]
 
     def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
         """Return the memory of a given mask, which counts as certain, or of one that the network has proposed."""
+        size = (4 * features.mask_side,) * 2
         if isinstance(mask, Proposal):
-            pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, (SIDE, SIDE)) / 2)) / 2
+            pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, size) / 2)) / 2
         else:
             pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
-            probability = (cv2.resize(mask, (SIDE, SIDE)) > 0).astype(np.float32)
+            probability = (cv2.resize(mask, size) > 0).astype(np.float32)
         return Memory(self._memorize({"coarse": features.coarse.astype(np.float32), "mask": probability})[0], pointer)
 
 

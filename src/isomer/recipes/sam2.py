@@ -9,7 +9,9 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator, Sequence
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import torch
@@ -18,11 +20,12 @@ from numpy.typing import NDArray
 from torch import Tensor, nn
 from torch.export import Dim
 from transformers import Sam2VideoConfig, Sam2VideoModel
-from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleAttention, do_pool
+from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleAttention, Sam2MultiScaleBlock, do_pool
 from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
 from isomer.media.images.resize import resize_image
-from isomer.networks.sam2 import MASK_SIDE, SIDE, PointKind
+from isomer.model.encoders.dinov2 import bicubic_weights
+from isomer.networks.sam2 import MASK_SIDE, SIDE, SIDE_STEP, PointKind
 from isomer.recipes.arguments import add_calibration_option, read_calibration_images, run_recipe
 from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
 from isomer.runtime.network import Inputs
@@ -30,13 +33,13 @@ from isomer.runtime.quantization import quantize
 
 NOTICE = (
     "SAM 2.1 (facebook/sam2.1-hiera-tiny), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
-    "Changed by the Isomer developers: converted to ONNX in four parts, for inputs of 448 x 448 pixels, "
+    "Changed by the Isomer developers: converted to ONNX in four parts, for any multiple of 224 x 224 pixels, "
     "with weights rounded to 8 bits."
 )
 """Stored in the converted files, as section 4b of the license demands."""
 
 _CELLS = SIDE // 16  # side of the coarsest features
-_FLOAT = {"encoder": [r"(?!.*backbone\.blocks\.).*"], "memory_attention": []}  # nodes that take little time
+_FLOAT = {"encoder": [r"(?!.*blocks\.).*"], "memory_attention": []}  # nodes that take little time
 
 
 def resize_config(config: Sam2VideoConfig) -> Sam2VideoConfig:
@@ -53,35 +56,42 @@ class _Part(nn.Module):
         self.sam = sam
 
 
-class _WindowAttention(nn.Module):
-    """The library's attention in windows [B, H, W, C], for speed with three projections in place of a split."""
+class _Block(nn.Module):
+    """The library's block for a grid [1, S, S, C] of whole windows, which needs no padding, so that S can vary.
 
-    def __init__(self, attention: Sam2MultiScaleAttention) -> None:
+    For speed it has three projections in place of a split, and its layers read lists of tokens, for which OpenVINO has
+    faster integer kernels.
+    """
+
+    def __init__(self, block: Sam2MultiScaleBlock) -> None:
         super().__init__()
-        self.heads, self.stride, self.proj = attention.num_attention_heads, attention.query_stride, attention.proj
+        self.block, attention = block, block.attn
         self.projections = nn.ModuleList(nn.Linear(attention.dim, attention.dim_out) for _ in range(3))
         for name, values in attention.qkv.named_parameters():
             for projection, part in zip(self.projections, values.detach().chunk(3), strict=True):
                 setattr(projection, name, nn.Parameter(part.clone()))
 
-    def forward(self, hidden_states: Tensor, **_: object) -> Tensor:
-        query, key, value = (projection(hidden_states.flatten(1, 2)) for projection in self.projections)
-        query = do_pool(query.unflatten(1, hidden_states.shape[1:3]), self.stride)
-        heads = (x.unflatten(2, (self.heads, -1)).transpose(1, 2) for x in (query.flatten(1, 2), key, value))
-        attended: Tensor = self.proj(F.scaled_dot_product_attention(*heads).transpose(1, 2).flatten(2))
-        return attended.view(query.shape)
-
-
-class _OnTokens(nn.Module):
-    """Applies layers to a grid [B, H, W, C] as a list of tokens, for which OpenVINO has faster integer kernels."""
-
-    def __init__(self, layers: nn.Module) -> None:
-        super().__init__()
-        self.layers = layers
-
     def forward(self, grid: Tensor) -> Tensor:
-        tokens: Tensor = self.layers(grid.flatten(1, 2))
-        return tokens.view(grid.shape)
+        block, normed = self.block, self.block.layer_norm1(grid)
+        if block.dim != block.dim_out:
+            grid = do_pool(block.proj(normed), block.query_stride)
+        if side := block.window_size:
+            count = normed.shape[1] // side
+            windows = normed.view(count, side, count, side, -1).transpose(1, 2).flatten(0, 1)
+            attended = torch.unflatten(self._attend(block.attn, windows), 0, (count, count)).transpose(1, 2)
+        else:
+            attended = self._attend(block.attn, normed)
+        grid = grid + attended.reshape(grid.shape)
+        hidden: Tensor = block.mlp(block.layer_norm2(grid).flatten(1, 2))
+        return grid + hidden.view(grid.shape)
+
+    def _attend(self, attention: Sam2MultiScaleAttention, windows: Tensor) -> Tensor:
+        query, key, value = (projection(windows.flatten(1, 2)) for projection in self.projections)
+        query = do_pool(query.unflatten(1, windows.shape[1:3]), attention.query_stride)
+        parts = query.flatten(1, 2), key, value
+        heads = (x.unflatten(2, (attention.num_attention_heads, -1)).transpose(1, 2) for x in parts)
+        attended: Tensor = attention.proj(F.scaled_dot_product_attention(*heads).transpose(1, 2).flatten(2))
+        return attended.view(query.shape)
 
 
 class Encoder(_Part):
@@ -89,24 +99,30 @@ class Encoder(_Part):
 
     def __init__(self, sam: Sam2VideoModel) -> None:
         super().__init__(sam)
-        # OpenVINO takes half a minute to resize the position embedding, and no time for the same as products.
-        backbone = sam.vision_encoder.backbone
-        resize = F.interpolate(torch.eye(7)[None, None], (MASK_SIDE, 7), mode="bicubic")[0, 0]
-        backbone._get_pos_embed = lambda _: (
-            # NNCF takes no matrix product of two constants.
-            torch.einsum("bcyj,xj->bcyx", torch.einsum("yi,bcij->bcyj", resize, backbone.pos_embed), resize)
-            + backbone.pos_embed_window.tile(MASK_SIDE // 8, MASK_SIDE // 8)
-        ).permute(0, 2, 3, 1)
-        for block in backbone.blocks:
-            if not isinstance(block.attn, _WindowAttention):
-                block.attn, block.mlp = _WindowAttention(block.attn), _OnTokens(block.mlp)
+        self.blocks = nn.ModuleList(map(_Block, sam.vision_encoder.backbone.blocks))
 
     def forward(self, image: Tensor) -> tuple[Tensor, Tensor, Tensor]:
         """Return the features."""
+        backbone, decoder = self.sam.vision_encoder.backbone, self.sam.mask_decoder
         pixels = (image.float() / 255 - torch.tensor([0.485, 0.456, 0.406])) / torch.tensor([0.229, 0.224, 0.225])
-        fine, middle, coarse = self.sam.vision_encoder(pixels.permute(2, 0, 1)[None]).fpn_hidden_states
-        decoder = self.sam.mask_decoder
-        return decoder.conv_s0(fine), decoder.conv_s1(middle), coarse + self.sam.no_memory_embedding.view(-1, 1, 1)
+        grid = backbone.patch_embed(pixels.permute(2, 0, 1)[None])
+        grid, stages = grid + self._embed_places(grid.shape[1]), []
+        for number, block in enumerate(self.blocks):
+            grid = block(grid)
+            stages += [grid.permute(0, 3, 1, 2)] if number in backbone.stage_ends else []
+        layers = zip(self.sam.vision_encoder.neck.convs, reversed(stages), strict=True)
+        coarsest, coarse, middle, fine = (layer(stage) for layer, stage in layers)
+        coarse = coarse + F.interpolate(coarsest, scale_factor=2.0) + self.sam.no_memory_embedding.view(-1, 1, 1)
+        return decoder.conv_s0(fine), decoder.conv_s1(middle), coarse
+
+    def _embed_places(self, side: int) -> Tensor:
+        backbone = self.sam.vision_encoder.backbone
+        resize = bicubic_weights(side, backbone.pos_embed.shape[2])
+        table, window = F.pad(backbone.pos_embed, (2, 2, 2, 2), mode="replicate"), backbone.pos_embed_window
+        # NNCF takes no matrix product of two constants.
+        places = torch.einsum("bcyj,xj->bcyx", torch.einsum("yi,bcij->bcyj", resize, table), resize)
+        count = side // window.shape[2]
+        return torch.permute(places + window.repeat(1, 1, count, count), (0, 2, 3, 1))
 
 
 class Decoder(_Part):
@@ -121,15 +137,14 @@ class Decoder(_Part):
         # The library's own call returns either the first mask or the three others.
         outputs = (decoder.obj_score_token, decoder.iou_token, decoder.mask_tokens)
         tokens = torch.cat([*(output.weight for output in outputs), sparse[0, 0]])[None, None]
-        tokens, cells = decoder.transformer(
-            tokens, coarse + dense, self.sam.get_image_wide_positional_embeddings(), None
-        )
+        places = self.sam.shared_image_embedding((_list_cells(coarse.shape[2]) + 0.5) / coarse.shape[2])
+        tokens, cells = decoder.transformer(tokens, coarse + dense, places.T.reshape(coarse.shape), None)
         visibility, quality, masks = tokens[0, 0, :1], tokens[0, 0, 1:2], tokens[0, 0, 2:6]
         pixels = decoder.upscale_conv1(cells.transpose(2, 3).reshape(coarse.shape)) + middle
         pixels = F.gelu(decoder.upscale_conv2(F.gelu(decoder.upscale_layer_norm(pixels))) + fine)
         kernels = torch.cat([layer(masks[n : n + 1]) for n, layer in enumerate(decoder.output_hypernetworks_mlps)])
         return (
-            (kernels @ pixels[0].flatten(1)).view(4, MASK_SIDE, MASK_SIDE),
+            (kernels @ pixels[0].flatten(1)).view(4, *mask.shape),
             decoder.iou_prediction_head(quality)[0],
             self.sam.object_pointer_proj(masks),
             decoder.pred_obj_score_head(visibility)[0],
@@ -152,40 +167,47 @@ class MemoryAttention(_Part):
     The attention is written out for speed: it averages the memories' 64 channels, and projects only the result to 256.
     """
 
-    def __init__(self, sam: Sam2VideoModel) -> None:
-        super().__init__(sam)
-        self.places, self.memory_places = (
-            module.position_encoding((1, 1, _CELLS, _CELLS), "cpu", torch.float32)[0].flatten(1).T
-            for module in (sam.vision_encoder.neck, sam.memory_encoder)
-        )
-        angles = sam.memory_attention.rotary_emb(self.places, sam.memory_attention.position_ids)
-        self.cos, self.sin = (values.reshape(_CELLS**2, -1)[:, ::2].contiguous() for values in angles)
-
     def forward(self, coarse: Tensor, memories: Tensor, pointers: Tensor, ages: Tensor) -> Tensor:
         """Return the features; `ages`, int64 [N], are 0 for a given mask, else its distance in frames, up to 6."""
-        sam = self.sam
-        x = coarse[0].flatten(1).T + (0.1 * self.places - sam.no_memory_embedding[0])
-        memory_keys = memories + self.memory_places + sam.memory_temporal_positional_encoding[(ages + 6) % 7, 0]
+        sam, side = self.sam, coarse.shape[2]
+        angles = (_list_cells(side)[..., None] * sam.memory_attention.rotary_emb.inv_freq).flatten(1)
+        rotate = partial(_rotate, angles.cos(), angles.sin())
+        x = coarse[0].flatten(1).T + (0.1 * _embed_cells(side, 256) - sam.no_memory_embedding[0])
+        memory_keys = memories + _embed_cells(side, 64) + sam.memory_temporal_positional_encoding[(ages + 6) % 7, 0]
         times = sam.temporal_positional_encoding_projection_layer(get_1d_sine_pe(ages.clamp(min=1) / 15, 256))
         pointer_keys = (pointers.view(-1, 4, 64) + times[:, None]).flatten(0, 1)
         values = torch.cat([memories.flatten(0, 1), pointers.view(-1, 64)])
         for layer in sam.memory_attention.layers:
             own, other, y = layer.self_attn, layer.cross_attn_image, layer.layer_norm1(x)
-            x = x + own.o_proj(_attend(self._rotate(own.q_proj, y), self._rotate(own.k_proj, y), own.v_proj(y)))
+            x = x + own.o_proj(_attend(rotate(own.q_proj, y), rotate(own.k_proj, y), own.v_proj(y)))
             keys = [
-                self._rotate(other.k_proj, memory_keys).flatten(0, 1),
+                rotate(other.k_proj, memory_keys).flatten(0, 1),
                 torch.cat(_halves(other.k_proj, pointer_keys), 1),
             ]
-            queries = self._rotate(other.q_proj, layer.layer_norm2(x))
+            queries = rotate(other.q_proj, layer.layer_norm2(x))
             x = x + other.o_proj(other.v_proj(_attend(queries, torch.cat(keys), values)))
             x = x + layer.linear2(F.relu(layer.linear1(layer.layer_norm3(x))))
         features: Tensor = sam.memory_attention.layer_norm(x)
         return features.T.reshape(coarse.shape)
 
-    def _rotate(self, projection: nn.Linear, cells: Tensor) -> Tensor:
-        """Project cells and apply the rotary position embedding; even channels come first, which no product changes."""
-        even, odd = _halves(projection, cells)
-        return torch.cat([even * self.cos - odd * self.sin, odd * self.cos + even * self.sin], -1)
+
+def _list_cells(side: int) -> Tensor:
+    """Return x and y of the cells of a square grid, row by row, float32 [side², 2]."""
+    steps = torch.arange(side).float()
+    return torch.stack([steps[None].expand(side, side), steps[:, None].expand(side, side)], -1).flatten(0, 1)
+
+
+def _embed_cells(side: int, channels: int) -> Tensor:
+    """Return sines and cosines of the row and of the column of each cell, [side², channels]."""
+    x, y = (2 * torch.pi * (_list_cells(side) + 1) / side).unbind(1)
+    angles = torch.stack([y, x], 1)[..., None] / 10_000 ** (torch.arange(channels // 4) / (channels // 4))
+    return torch.stack([angles.sin(), angles.cos()], -1).flatten(1)
+
+
+def _rotate(cos: Tensor, sin: Tensor, projection: nn.Linear, cells: Tensor) -> Tensor:
+    """Project cells and apply the rotary position embedding; even channels come first, which no product changes."""
+    even, odd = _halves(projection, cells)
+    return torch.cat([even * cos - odd * sin, odd * cos + even * sin], -1)
 
 
 def _halves(projection: nn.Linear, x: Tensor) -> list[Tensor]:
@@ -199,9 +221,10 @@ def _attend(queries: Tensor, keys: Tensor, values: Tensor) -> Tensor:
 
 def _remember(sam: Sam2VideoModel, images: Sequence[Inputs]) -> Iterator[Inputs]:
     """Yield inputs of the memory attention: each image with the thing at its center, and those of earlier images."""
+    encode = Encoder(sam)
     memories, pointers, center = [], [], torch.tensor([(0.5, 0.5, PointKind.INSIDE), (0, 0, PointKind.NOTHING)])
     for inputs in images:
-        fine, middle, coarse = Encoder(sam)(torch.from_numpy(inputs["image"]))
+        fine, middle, coarse = encode(torch.from_numpy(inputs["image"]))
         logits, _, pointer, _ = Decoder(sam)(fine, middle, coarse, torch.zeros(MASK_SIDE, MASK_SIDE), center)
         mask = F.interpolate(logits[None], (SIDE, SIDE), mode="bilinear")[0, -1].sigmoid()
         memories.append(MemoryEncoder(sam)(coarse, mask))
@@ -216,9 +239,15 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
     encoder_samples = [{"image": resize_image(image, (SIDE, SIDE))} for image in images]
     samples = {"encoder": encoder_samples, "memory_attention": list(_remember(sam, encoder_samples))}
 
-    def write(name: str, part: _Part, outputs: str, fixed: dict[str, Tensor], **lists: Tensor) -> None:
-        sizes = [None] * len(fixed) + [{0: Dim.DYNAMIC}] * len(lists)
-        model = export_onnx(part.eval(), fixed | lists, sizes, *outputs.split()).model_proto
+    steps = Dim("steps", min=2, max=8)
+
+    def write(name: str, part: _Part, outputs: str, grids: dict[str, Tensor], **lists: Tensor) -> None:
+        sizes: list[dict[int, Any]] = [
+            {n: side * SIDE_STEP // SIDE * steps for n, side in enumerate(grid.shape) if side % _CELLS == 0}
+            for grid in grids.values()
+        ]
+        sizes += [{0: Dim.DYNAMIC} | ({1: Dim.DYNAMIC} if values.ndim == 3 else {}) for values in lists.values()]
+        model = export_onnx(part.eval(), grids | lists, sizes, *outputs.split()).model_proto
         if samples.get(name):
             name_nodes(model.graph)
             model = quantize(model, samples[name], _FLOAT[name], is_transformer=True)

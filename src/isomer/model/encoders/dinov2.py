@@ -72,7 +72,7 @@ class DINOv2Small(nn.Module):
         grid = self.patches(((images.float() - mean) / std).permute(0, 3, 1, 2))
         batch, _, height, width = grid.shape
         positions = F.pad(self.positions, (2, 2, 2, 2), mode="replicate")
-        rows, columns = (_bicubic_weights(side).to(images.device) for side in (height, width))
+        rows, columns = (bicubic_weights(side).to(images.device) for side in (height, width))
         grid = grid + rows @ positions @ columns.T
         tokens = torch.cat([self.class_token.expand(batch, -1, -1), grid.flatten(2).transpose(1, 2)], 1)
         for block in self.blocks[:8]:
@@ -84,13 +84,13 @@ class DINOv2Small(nn.Module):
         return first, last
 
 
-def _bicubic_weights(size: int) -> Tensor:
-    """Return the weights that resize the position embeddings, with two more at both ends, to `size` patches.
+def bicubic_weights(size: int, known: int = TRAINED_GRID) -> Tensor:
+    """Return the weights that resize `known` position embeddings, with two more at both ends, to `size` patches.
 
     `F.interpolate` computes the same, but OpenVINO needs seven seconds to compile it.
     """
-    sources = (torch.arange(size) + 0.5) * (TRAINED_GRID / size) - 0.5
-    distance = (sources[:, None] - torch.arange(-2, TRAINED_GRID + 2)).abs()
+    sources = (torch.arange(size) + 0.5) * (known / size) - 0.5
+    distance = (sources[:, None] - torch.arange(-2, known + 2)).abs()
     near = (1.25 * distance - 2.25) * distance**2 + 1
     far = ((-0.75 * distance + 3.75) * distance - 6) * distance + 3
     return torch.where(distance <= 1, near, torch.where(distance < 2, far, 0.0))
