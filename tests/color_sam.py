@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, touched_regions
-from isomer.networks.sam2 import MASK_SIDE, Features, Memory, PointKind, PromptPoint, Proposal
+from isomer.networks.sam2 import MASK_SIDE, SIDE, Features, Memory, PointKind, PromptPoint, Proposal
 
 
 class ColorSam:
@@ -21,7 +21,7 @@ class ColorSam:
     def __init__(self) -> None:
         self.encoded = 0  # images so far
 
-    def encode(self, image: NDArray[np.uint8]) -> Features:
+    def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         self.encoded += 1
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
         colors = np.where(np.ptp(small, axis=2) > 70, small.argmax(axis=2) + 1, 0)

@@ -17,7 +17,7 @@ from drawn_objects import ColorBackend
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
-from isomer.networks.sam2 import Features, Sam2
+from isomer.networks.sam2 import SIDE, Features, Sam2
 from isomer.process_settings import let_idle_threads_sleep
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
@@ -196,8 +196,8 @@ def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let commands and batches, which take no backend object, segment what is not gray."""
+def color_network(monkeypatch: pytest.MonkeyPatch, color_sam: ColorSam) -> None:
+    """Let commands and batches, which take no backend object, segment and track what is not gray."""
     undecided = np.zeros((16, 16), np.float32)
     monkeypatch.setattr("isomer.segment.stream.create_backend", lambda *_, **__: ColorBackend())
     monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: lambda *_: undecided)
@@ -207,7 +207,7 @@ def color_network(monkeypatch: pytest.MonkeyPatch) -> None:
 def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
     """Track by colors instead of with SAM 2, which takes a second for each frame."""
     sam = ColorSam()
-    for module in "tracking.session", "pipeline.choosing":
+    for module in "segment.stream", "tracking.session", "pipeline.choosing":
         monkeypatch.setattr(f"isomer.{module}.load_sam2", lambda _: sam)
     return sam
 
@@ -217,9 +217,9 @@ def shared_features() -> Iterator[None]:
     """Let SAM 2 encode each image once, for tests that repeat a few close-ups: the features take most of its time."""
     compute, features = Sam2.encode, {}
 
-    def encode(sam: Sam2, image: np.ndarray) -> Features:
-        key = sam, image.shape, image.tobytes()
-        return features.get(key) or features.setdefault(key, compute(sam, image))
+    def encode(sam: Sam2, image: np.ndarray, side: int = SIDE) -> Features:
+        key = sam, side, image.shape, image.tobytes()
+        return features.get(key) or features.setdefault(key, compute(sam, image, side))
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Sam2, "encode", encode)

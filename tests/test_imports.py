@@ -32,7 +32,7 @@ DIRECT_IMPORTS = {
     "objects": {"flow"},
     "results": {"objects"},
     "tracking": {"results"},
-    "segment": {"objects", "datasets"},
+    "segment": {"tracking", "datasets"},
     "pipeline": {"segment", "tracking", "_legacy"},
     "metrics": {"media"},
     "training": {"synthetic", "metrics", "segment"},

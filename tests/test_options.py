@@ -55,7 +55,7 @@ COMMANDS = {
     "live": (
         ["clip.mp4"],
         {"max_step", "key_interval", "smoothing", "passes", "batch", "ahead", "stride", "audio", "keep", "drop"}
-        | {"names", "commercial"},
+        | {"names", "commercial", "tracking"},
     ),
     "serve": ([], REQUEST_OPTIONS),
     "demo": ([], REQUEST_OPTIONS),
@@ -285,6 +285,8 @@ def test_presets_set_only_options_without_a_value(quality: str) -> None:
     for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
         expected = vars(QUALITY_PRESETS[quality]) | {name: value} | (alone if name == "model" else {})
+        if name == "passes" or (name in ("model", "detail", "appearance") and quality != "best"):
+            expected["tracking"] = 0
         assert vars(options.preset_values) == expected
         assert {key: options.as_dict(VideoOptions)[key] for key in expected} == expected
 

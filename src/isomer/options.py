@@ -81,12 +81,13 @@ class QualityPreset:
     precision: str = "int8"
     detail: int = 256
     appearance: int = 256
+    tracking: int = 448
 
 
 QUALITY_PRESETS = {
-    "fast": QualityPreset(size=256, detail=192, appearance=224),
+    "fast": QualityPreset(size=256, detail=192, appearance=224, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(key_interval=4, passes=3),
+    "best": QualityPreset(key_interval=4, passes=3, tracking=672),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""
 
@@ -94,11 +95,13 @@ MIN_APPEARANCE = 160
 """Size below which the appearance network has too few patches to help."""
 
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
+_STREAM_OPTIONS = {"detail", "appearance", "passes"}  # whoever gives one wants the maps of the networks themselves
 _OPTIONS_WITH_WEIGHTS = {
     "model": (None, "a main network"),
     "detail": (0, "the weights detail"),
     "appearance": (0, "the weights appearance"),
     "passes": (1, "a main network"),
+    "tracking": (0, "a main network"),
 }
 """Options that load weights which are not for commercial use, each with its value that loads none."""
 
@@ -189,7 +192,7 @@ class SegmenterOptions(OptionGroup):
     )
     passes: int | None = option(
         None,
-        "3: track the main objects, for missing parts and exact outlines in more time; 2 is the same as 1",
+        "3 turns tracking on, 1 and 2 turn it off",
         kind=int,
         choices=(1, 2, 3),
         default_text=_preset_text("passes"),
@@ -235,6 +238,14 @@ class SegmenterOptions(OptionGroup):
         unit=" pixels",
         default_text=f"{_preset_text('appearance')}; other models or sizes below {MIN_APPEARANCE}: 0",
     )
+    _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
+    tracking: int | None = option(
+        None,
+        "keep objects steady: outline each once and track it, on close-ups of N x N pixels; 0 turns it off",
+        kind=int,
+        choices=(0, 448, 672, 896),
+        default_text=f"{_preset_text('tracking')}; with a model, detail or appearance of your own: 0",
+    )
 
     @property
     def preset_values(self) -> QualityPreset:
@@ -247,6 +258,11 @@ class SegmenterOptions(OptionGroup):
         is_unwanted = is_other_model or not isinstance(self.backend, str) or values.size < MIN_APPEARANCE
         if self.appearance is None and is_unwanted:
             values = replace(values, appearance=0)
+        has_own_stream = is_other_model or not isinstance(self.backend, str) or given.keys() & _STREAM_OPTIONS
+        if self.tracking is None and values.passes == 3:
+            values = replace(values, tracking=values.tracking or QualityPreset.tracking)
+        elif self.tracking is None and has_own_stream:
+            values = replace(values, tracking=0)
         return values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
@@ -329,7 +345,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
     names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
     commercial: bool = option(False, "use only weights that allow paid work; downloads a detector")
-    _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
+    _: KW_ONLY
     invert: bool = option(False, "keep the surroundings in place of the object")
     behind: str | Path | None = option(  # noqa: RUF009
         None, "put an image or a video with alpha, such as a title, behind the object", kind=str, metavar="FILE"
@@ -355,7 +371,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     def preset_values(self) -> QualityPreset:
         """Values of the preset options; with `commercial`, those that need no other weights."""
         values = super().preset_values
-        return replace(values, passes=1, detail=0, appearance=0) if self.commercial else values
+        return replace(values, passes=1, detail=0, appearance=0, tracking=0) if self.commercial else values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
         """Return the values of the options that another group has too; with `commercial` there is no model."""
@@ -378,16 +394,6 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
         return bool(self.commercial or self.names or list_names([*self.keep, *self.drop]))
 
     @property
-    def redraws(self) -> bool:
-        """Whether the tracker draws also the main things that the stream has found."""
-        return self.preset_values.passes == 3
-
-    @property
-    def needs_choice(self) -> bool:
-        """Whether things are chosen for each shot and tracked; if not, the stream's maps are the result."""
-        return self.uses_detector or self.redraws
-
-    @property
     def needs_results(self) -> bool:
         """Whether the whole video is stored before its first frame is finished."""
-        return self.needs_choice or self.needs_tracking
+        return self.uses_detector or self.needs_tracking

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from isomer.errors import InputError
 from isomer.formats import StoredFormat, made_later
 from isomer.option_group import OptionGroup, get_options
-from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options import QualityPreset, SegmenterOptions, VideoOptions
 
 AnyOptions = TypeVar("AnyOptions", bound=VideoOptions)
 
@@ -68,6 +68,8 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
+    if options.tracking is None and "tracking" not in settings:  # the earlier `best` alone had the tracker
+        earlier["tracking"] = QualityPreset.tracking if settings.get("passes") == 3 else 0
     if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
         earlier["detail"] = 0
     if options.appearance is None and not settings.get("appearance") and options.preset_values.passes == 1:

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, select_key_frames
 from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
-from isomer.flow.interpolation import interpolate
+from isomer.flow.interpolation import interpolate_frame
 from isomer.flow.warp import resize_map, warp_backward, warp_flow
 from isomer.media import Frame
 from isomer.metrics import RegionSimilarity
@@ -41,14 +41,6 @@ def intermediate_frame(
         for vector, value in zip((to_before, to_after), confidence, strict=True)
     ]
     return IntermediateFrame(frame(1, np.zeros((*SHAPE, 3), np.uint8)), position, *links)
-
-
-def interpolate_frame(
-    before: NDArray[np.float32], after: NDArray[np.float32], item: IntermediateFrame
-) -> NDArray[np.float32]:
-    [(returned_frame, actual)] = interpolate(before, after, [item])
-    assert returned_frame is item.frame
-    return actual
 
 
 def bilinear(values: NDArray[np.float32], x: float, y: float) -> float:
@@ -99,14 +91,14 @@ def test_maps_are_weighted_by_their_distance_in_time() -> None:
 
 
 @pytest.mark.parametrize("factor", [0.5, 3])
-def test_maps_of_any_size_are_interpolated_at_the_size_of_the_flow(factor: float) -> None:
-    probability = np.full((round(factor * SHAPE[0]), round(factor * SHAPE[1])), 0.3, np.float32)
-    actual = interpolate_frame(probability, probability, intermediate_frame(0.5, (-3, 1), (3, -1)))
-    np.testing.assert_allclose(actual, np.full(SHAPE, 0.3), atol=1e-6)
+def test_maps_of_any_size_keep_it(factor: float) -> None:
+    def draw(left: int) -> NDArray[np.float32]:
+        probability = np.zeros((round(factor * SHAPE[0]), round(factor * SHAPE[1])), np.float32)
+        probability[:, round(factor * left) : round(factor * (left + 6))] = 1
+        return probability
 
-
-def test_no_intermediate_frames_give_no_maps() -> None:
-    assert not list(interpolate(np.zeros(SHAPE, np.float32), np.zeros(SHAPE, np.float32), []))
+    actual = interpolate_frame(draw(10), draw(18), intermediate_frame(0.5, (-4, 0), (4, 0)))
+    np.testing.assert_allclose(actual, draw(14), atol=1e-6)
 
 
 @pytest.mark.parametrize(
@@ -210,7 +202,7 @@ def test_interpolated_masks_score_as_well_as_predicted_ones() -> None:
     means = []
     for interval in (1, 4):
         similarity = RegionSimilarity()
-        for result in Segmenter(backend="torch", device="cpu", size=224, key_interval=interval)(frames):
+        for result in Segmenter(backend="torch", device="cpu", size=224, key_interval=interval, tracking=0)(frames):
             similarity.step(np.rint(255 * result.probability).astype(np.uint8), masks[result.index])
         means.append(similarity.result().mean)
     assert means[1] > 0.7

@@ -47,7 +47,7 @@ def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -
 
     def maps(machine: str, **options: str) -> np.ndarray:
         monkeypatch.setattr("platform.machine", lambda: machine)
-        segmenter = Segmenter(model, size=192, key_interval=1, edges="map", **options)
+        segmenter = Segmenter(model, size=192, key_interval=1, edges="map", tracking=0, **options)
         return np.stack([result.probability for result in segmenter(frames)])
 
     expected, actual = maps("x86_64", backend="openvino", precision="float"), maps("x86_64", backend="openvino")

@@ -250,8 +250,8 @@ def test_tracking_without_a_selection_keeps_the_probability_maps(
 ) -> None:
     """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
     monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", np.copy)
-    segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map")
-    segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map")
+    segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map", tracking=0)
+    segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map", tracking=0)
     for frame in open_frames(clip):
         plain_map, tracked_map = (
             read_gray(tmp_path / name / f"{frame.name}.png").astype(int) for name in ("plain", "apart")

@@ -272,7 +272,7 @@ def test_a_box_applies_to_the_object_inside_it(project: Path, truth: list[NDArra
     right, bottom = columns.min() + np.ptp(columns) // 8, rows.max() + 1
     assert truth[5][bottom // 2, right // 2] != 1  # the middle of the box is beside it
     add_corrections(project, [Correction(5, box=(0.0, 0.0, right / WIDTH, bottom / HEIGHT))])
-    assert not masks(project, keep=["1"])[5][:, right + 4 :].any()
+    assert not masks(project, keep=["1"], edges="map")[5][:, right + 4 :].any()
 
 
 def test_undo_removes_the_last_correction(project: Path, truth: list[NDArray[np.uint8]]) -> None:

@@ -115,7 +115,7 @@ def test_an_unfinished_run_goes_on_as_it_began(quality, tmp_path):
     options = VideoOptions(quality=quality)
     today = options.as_dict(SegmenterOptions)
     dense = today | {"key_interval": 2} if quality == "best" else today
-    earlier = {name: value for name, value in dense.items() if name != "detail"}
+    earlier = {name: value for name, value in dense.items() if name not in ("detail", "tracking")}
     for stored in today, dense, earlier, earlier | {"detail": 0}:
         resumed = resume_options(options, stored, tmp_path, BATCH_MANIFEST)
-        assert resumed.as_dict(SegmenterOptions) == {"detail": 0} | stored
+        assert resumed.as_dict(SegmenterOptions) == {"detail": 0, "tracking": 448 * (quality == "best")} | stored

@@ -25,6 +25,7 @@ from isomer.pipeline.store import open_session
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.results.results import Step
+from isomer.segment.key_frames import FrameMaps
 from isomer.serve import tasks
 from isomer.serve.options import Limits
 from isomer.serve.result_tasks import ResultRequest, write_result
@@ -39,14 +40,16 @@ Values = NDArray[np.uint8]
 class _Segmenter:
     """Segments each frame with a function."""
 
+    tracks = False
+
     def __init__(self, predict: Callable[[Frame], Values], has_bystanders: bool = False) -> None:
         self._predict, self._has_bystanders = predict, has_bystanders
 
-    def predict_maps(self, frames: Iterable[Frame]) -> Iterator[tuple]:
-        for frame, flow in add_backward_flow(frames):
+    def predict_maps(self, frames: Iterable[Frame], flow: bool) -> Iterator[FrameMaps]:
+        for frame, backward_flow in add_backward_flow(frames):
             values = self._predict(frame)
             is_main = np.arange(values.shape[1]) < values.shape[1] * (2 / 3 if self._has_bystanders else 1)
-            yield frame, values, values * is_main, flow
+            yield FrameMaps(frame, values, values * is_main, backward_flow)
 
 
 class Eraser:

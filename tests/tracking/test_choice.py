@@ -89,11 +89,10 @@ def test_a_shot_without_the_name_gets_nothing_and_a_video_without_it_an_error():
         choose([link([("dog", CENTER, 0)])], wish)
 
 
-@pytest.mark.parametrize("redraws", [False, True])
-def test_a_named_thing_that_the_stream_shows_is_tracked_only_for_best(redraws):
+def test_a_named_thing_that_the_stream_shows_is_not_tracked_again():
     things = pool(link([("dog", CENTER, 0, 5, 1.0)]), [streamed(7, CENTER)])
-    [[choice]] = choose([things], Wish(keep=frozenset(["dog"]), redraws=redraws))
-    assert (choice.thing.name, choice.thing.object_id, choice.is_tracked) == ("dog", 7, redraws)
+    [[choice]] = choose([things], Wish(keep=frozenset(["dog"])))
+    assert (choice.thing.name, choice.thing.object_id, choice.is_tracked) == ("dog", 7, False)
 
 
 def test_two_who_share_an_object_of_the_stream_are_tracked_apart():

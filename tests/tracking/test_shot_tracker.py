@@ -21,7 +21,7 @@ from isomer.tracking.drawing import track_erasure
 from isomer.tracking.geometry import draw_box
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
-from isomer.tracking.tracker import Reference, TrackedFrame, Tracker, _Trail
+from isomer.tracking.tracker import TrackedFrame, Tracker
 
 
 def as_layers(mask, object_id=1):
@@ -42,11 +42,12 @@ def test_a_calm_shot_has_fewer_key_frames_than_a_fast_one():
     assert len(open_shot(8, 27)[0].key_positions) > 9
 
 
-def test_maps_are_interpolated_backward_too():
+def test_maps_are_interpolated_backward_too(color_sam):
     shot, truth = open_shot(4, 5)
-    maps = shot.interpolate(104, truth[4].astype(np.float32), 100, truth[0].astype(np.float32))
-    assert list(maps) == [103, 102, 101]
-    assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values in maps.items()) > 0.9
+    frames = list(Tracker(color_sam, shot).track([Prompt(104, 1, mask=truth[4] > 0)], lambda n: truth[n - 100] > 0))
+    assert [frame.position for frame in frames] == [104, 103, 102, 101, 100]
+    assert color_sam.encoded < 4
+    assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values in frames) > 0.9
 
 
 def test_the_box_of_a_portrait_gives_the_person_and_not_an_undecided_wall():
@@ -139,13 +140,6 @@ def test_the_object_at_a_point_takes_three_readings_of_the_video(color_sam, tmp_
     with patch.object(folder, "read_image", wraps=folder.read_image) as read:
         segment_video(tmp_path / "clip", formats=["masks"], at=(0.2, 0.5, 9), backend=ColorBackend(), detail=0)
     assert 3 * 48 <= read.call_count <= 3 * 48 + 2  # opening the video reads two frames
-
-
-def test_the_search_in_the_frame_of_a_prompt_begins_at_its_mask():
-    tracker, logits = Mock(), 20 - np.arange(100, dtype=np.float32)[None]
-    tracker.close_up.return_value.find.return_value.logits = logits
-    _Trail(tracker, {0: Reference(logits, None, is_exact=False)}).advance(0, np.zeros(logits.shape, bool))
-    assert np.array_equal(tracker.close_up.call_args_list[0].args[1], logits > 0)
 
 
 @pytest.mark.parametrize("has_rest", [True, False])

@@ -3,6 +3,8 @@
 The memory of the stream is bounded. At every anchor the key frames, their temporal step and the networks start anew,
 and an average has no map from before the anchor before the last. So a shard is exact if it reads from one anchor
 earlier still, for the cuts and the flow to earlier frames, and beyond its end as far as its last maps look.
+
+Tracking begins anew far less often, so its shards begin where it does.
 """
 
 from __future__ import annotations
@@ -12,6 +14,7 @@ from dataclasses import dataclass
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_STEP
+from isomer.segment.tracked_frames import MAX_DELAY, RESTART_INTERVAL
 
 MIN_SHARD = 24
 """Fewest frames of a shard that users can ask for."""
@@ -26,21 +29,26 @@ class Shard:
 
     start: int  # position of the first frame
     stop: int | None  # position after the last frame; None for the end of the video
+    is_tracked: bool = False  # whether the tracker draws its maps
 
     @property
     def needed(self) -> tuple[int, int | None]:
         """Start and stop of the frames on which its maps depend."""
-        start = max(self.start // ANCHOR_INTERVAL - 2, 0) * ANCHOR_INTERVAL
-        return start, None if self.stop is None else self.stop + _LOOK_AHEAD
+        first = self.start - self.start % RESTART_INTERVAL if self.is_tracked else self.start
+        start = max(first // ANCHOR_INTERVAL - 2, 0) * ANCHOR_INTERVAL
+        return start, None if self.stop is None else self.stop + _LOOK_AHEAD + MAX_DELAY * self.is_tracked
 
 
-def split(frames: int, max_frames: int) -> list[Shard]:
+def split(frames: int, max_frames: int, is_tracked: bool = False) -> list[Shard]:
     """Split a video into shards of about equal length.
 
     Args:
         frames: Approximate number of frames of the video.
         max_frames: Maximum number of frames of a shard.
+        is_tracked: Whether the tracker draws the maps. Then a shard has one `RESTART_INTERVAL` or several.
     """
     count = math.ceil(frames / max_frames)
     starts = [index * frames // count for index in range(count)]
-    return [Shard(start, stop) for start, stop in zip(starts, [*starts[1:], None], strict=True)]
+    if is_tracked:
+        starts = list(range(0, frames, max(max_frames // RESTART_INTERVAL, 1) * RESTART_INTERVAL))
+    return [Shard(start, stop, is_tracked) for start, stop in zip(starts, [*starts[1:], None], strict=True)]

@@ -66,8 +66,8 @@ class TaskQueue:
                 self._finish(video, state=VideoState.failed, error=error)
             case VideoResult(outputs, frames):
                 self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames)
-            case NeedsSharding(frames):
-                shards = split(frames, self._shard)
+            case NeedsSharding(frames, is_tracked):
+                shards = split(frames, self._shard, is_tracked)
                 self._missing_shards[video] = len(shards)
                 self._tasks.extendleft(self._shard_task(video, shard) for shard in reversed(shards))
             case ShardResult():

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
-from isomer.batch.shards import Shard
+from isomer.batch.shards import Shard, split
 from isomer.errors import InputError
 from isomer.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.media import (
@@ -55,9 +55,10 @@ class VideoResult:
 
 @dataclass(frozen=True)
 class NeedsSharding:
-    """A video that is too long for one task, with its approximate number of frames."""
+    """A video that is too long for one task: its approximate number of frames, and whether it is tracked."""
 
     frames: int
+    is_tracked: bool = False
 
 
 @dataclass(frozen=True)
@@ -121,9 +122,11 @@ class BatchWorker:
         """Segment a video, unless it needs sharding."""
         frames = self._open(video)
         options = self._resolve_points(frames)
-        can_split = not options.needs_choice and options.start is None and options.end is None
-        if can_split and 0 < options.shard < (frames.count or 0):
-            return NeedsSharding(frames.count or 0)
+        is_tracked, count = options.preset_values.tracking > 0, frames.count or 0
+        needs_whole = options.uses_detector or (is_tracked and options.needs_tracking)  # shards have no common IDs
+        can_split = not needs_whole and options.start is None and options.end is None
+        if can_split and 0 < options.shard < count and len(split(count, options.shard, is_tracked)) > 1:
+            return NeedsSharding(count, is_tracked)
         return self._write(video, frames, segment_frames(frames, options, self._stream))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
@@ -136,9 +139,11 @@ class BatchWorker:
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
         frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
         assert self._stream is not None
-        stream = self._stream.predict_maps(frames, flow=False, bystanders=options.needs_tracking)
+        stream = self._stream.predict_maps(frames, flow=False, bystanders=options.needs_tracking, first_position=start)
         with Results() as results, closing(stream):
-            for frame, values, main_values, _ in islice(stream, shard.start - start, shard.stop and shard.stop - start):
+            for frame, values, main_values, *_ in islice(
+                stream, shard.start - start, shard.stop and shard.stop - start
+            ):
                 results.append(FrameTime(frame.index, frame.time), values, main_values)
             with atomic_path(archive) as temporary, report_write_errors(archive):
                 results.save(temporary)

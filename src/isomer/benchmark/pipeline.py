@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 
 STAGES = (
     *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "memory"),
-    *("smoothing", "interpolation", "detail", "upsample", "edges", "overlay and encode", "other"),
+    *("smoothing", "interpolation", "detail", "tracking", "upsample", "edges", "overlay and encode", "other"),
 )
 """Stages of the pipeline, in order; `isomer.timing` marks them there. They overlap, so it takes less than their sum.
 

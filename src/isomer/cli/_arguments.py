@@ -31,7 +31,7 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
         *("background", "fit", "invert", "behind", "outline", "premultiplied"),
     ),
     "Speed and quality": (
-        *("quality", "model", "size", "detail", "appearance", "key_interval"),
+        *("quality", "model", "size", "tracking", "detail", "appearance", "key_interval"),
         *("views", "passes", "smoothing", "device"),
     ),
     "Advanced": ("backend", "precision", "flow", "max_step", "batch", "ahead", "max_pixels"),

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 PIPES = ("source", "out")
 
 # Options that would let a result wait for later frames.
-_WAITING_OPTIONS = "max_step", "key_interval", "smoothing", "passes", "batch", "ahead"
+_WAITING_OPTIONS = "max_step", "key_interval", "smoothing", "passes", "tracking", "batch", "ahead"
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -81,7 +81,7 @@ def run(arguments: argparse.Namespace) -> int:
         outputs = open_outputs(zip(formats, paths, strict=False), source, RenderOptions.from_options(options, source))
         writers = stack.enter_context(outputs) if paths else []
         page = stack.enter_context(closing(_open_page(arguments, port, options, source))) if arguments.show else None
-        segmenter = Segmenter(**options.as_dict(SegmenterOptions))
+        segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"tracking": 0})
         segmenter.warm_up(*source.size)
         results = segmenter.live(source, options.threshold if options.objects else None)
         stack.enter_context(closing(results))

@@ -67,7 +67,9 @@ def _segment_clip(name: str, device: str = "auto") -> NDArray[np.uint8]:
     from isomer.pipeline import segment_video
 
     with tempfile.TemporaryDirectory() as folder:
-        summary = segment_video(_CLIP, folder, formats=["overlay", "probabilities"], backend=name, device=device)
+        # The tracker would hide the errors of the network, which is what the backends run in different ways.
+        formats = ["overlay", "probabilities"]
+        summary = segment_video(_CLIP, folder, formats=formats, backend=name, device=device, tracking=0)
         return np.stack([read_gray(file) for file in sorted(summary.outputs[1].iterdir())])
 
 

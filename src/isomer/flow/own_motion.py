@@ -6,13 +6,16 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow.correspondence import Correspondence
 from isomer.flow.dis import DISFlow
-from isomer.flow.warp import pixel_grid
+from isomer.flow.warp import pixel_grid, resize_map
 from isomer.masks import Mask
 
 _SHORT_SIDE = 160  # of the flow, in pixels
 _GRID = 6  # pixels between the points of the camera's motion; with the few of `motion_cues`, scenery seems to move
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
+_MARGIN = 0.15  # around a mask, as a fraction of the square root of its area, into which its flow spills
+_TEXTURED = 0.1  # fraction of an area whose flow counts
 _MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
@@ -31,3 +34,22 @@ def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
     aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
     speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
+
+
+def measure_motion_against_surroundings(link: Correspondence, mask: Mask) -> tuple[float, float]:
+    """Return how far a mask of any size moves against its surroundings, and how far these move.
+
+    Both are fractions of the diagonal. Unlike the camera's motion, that of the surroundings has the same parallax.
+    """
+    flow, image = link.flow, link.images[0]
+    inside = resize_map(mask.astype(np.float32), *flow.shape[:2]) > 0.5
+    distance = cv2.distanceTransform((~inside).view(np.uint8), cv2.DIST_L2, 3)
+    margin = max(_MARGIN * np.count_nonzero(inside) ** 0.5, 3)
+    ring = (margin < distance) & (distance < 3 * margin)
+    if not (inside.any() and ring.any()):
+        return 0.0, 0.0
+    texture = cv2.cornerMinEigenVal(image, 7)  # in plain areas and along straight edges, flow is a guess
+    inside, ring = (area & (texture >= np.quantile(texture[area], 1 - _TEXTURED)) for area in (inside, ring))
+    surroundings, diagonal = np.median(flow[ring], 0), np.hypot(*inside.shape)
+    own = np.median(np.linalg.norm(flow[inside] - surroundings, axis=1))
+    return float(own / diagonal), float(np.linalg.norm(surroundings) / diagonal)

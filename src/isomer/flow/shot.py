@@ -1,4 +1,4 @@
-"""The frames between two cuts: random access, key frames, and the interpolation between these."""
+"""The frames between two cuts: read from a video in any order, with their key frames."""
 
 from __future__ import annotations
 
@@ -8,24 +8,17 @@ from functools import cached_property, lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.correspondence import KeyFrameMatcher
-from isomer.flow.cuts import is_blank
 from isomer.flow.dis import DISFlow
-from isomer.flow.interpolation import interpolate
+from isomer.flow.frame_window import MAP_SIZE, FrameWindow
 from isomer.flow.key_frames import CALM_DISTANCE, CALM_MOTION, MAX_KEY_DISTANCE, MAX_MOTION
-from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability, iou
 from isomer.media import Frame
 from isomer.media.images.resize import downscale, network_size
 
-MAP_SIZE = 512
-"""Maps of a shot have about as many pixels as a square of this side; its images have up to four times as many."""
 _BLOCK = 24  # frames that are read at once, because seeking decodes many frames for one
 _CACHED_BLOCKS = 4  # two for each direction of tracking; at most 300 MB
-_MIN_AGREEMENT = 0.8  # IoU of the masks of two key frames, moved to their middle, from which on they are interpolated
 
 
-class Shot:
+class Shot(FrameWindow):
     """The frames between two cuts. They are read when they are needed, so memory does not grow with their number.
 
     Args:
@@ -40,6 +33,7 @@ class Shot:
         positions: range,
         key_interval: int = MAX_KEY_DISTANCE,
     ) -> None:
+        super().__init__(cached_frames=_BLOCK)
         self.positions = positions
         self._key_interval = key_interval
         self._keys: dict[int, list[int]] = {}  # by block
@@ -50,15 +44,10 @@ class Shot:
 
         self._read_block = read_block
 
-    def image(self, position: int) -> NDArray[np.uint8]:
-        """Return the RGB image of a frame, uint8 [H, W, 3], of at most a megapixel."""
+    def frame(self, position: int) -> Frame:
+        """Return a frame; its image has at most a megapixel."""
         block, offset = divmod(self.positions.index(position), _BLOCK)
-        return self._read_block(block)[offset]
-
-    def map_shape(self, position: int) -> tuple[int, int]:
-        """Return the (height, width) of a frame's maps; it is the same for all, but this frame is read."""
-        height, width = self.image(position).shape[:2]
-        return min((height, width), network_size(width, height, MAP_SIZE, 1)[::-1])
+        return Frame(position, self._read_block(block)[offset], 0.0, "")
 
     @cached_property
     def key_positions(self) -> list[int]:
@@ -72,33 +61,6 @@ class Shot:
             if block not in self._keys:
                 self._keys[block] = self._select_keys(block)
             yield from (key for key in self._keys[block][::direction] if (key - start) * direction > 0)
-
-    def interpolate(
-        self, start: int, start_map: Probability, end: int, end_map: Probability
-    ) -> dict[int, Probability] | None:
-        """Return the maps of the frames between two by position, from `start` toward `end`, which may be earlier.
-
-        None if the flow loses the object: a frame is blank, or it brings different masks from the two to the middle.
-        """
-        if abs(end - start) < 2:
-            return {}
-        direction = 1 if end > start else -1
-        first, *between, last = (Frame(n, self.image(n), 0.0, "") for n in range(start, end + direction, direction))
-        if any(is_blank(frame.image) for frame in (first, *between, last)):
-            return None
-        match = KeyFrameMatcher(MAP_SIZE)
-        match([], first, starts_shot=True)
-        interval = match(between, last, starts_shot=False)
-        assert interval is not None
-        intermediate_frames = list(interval.between)
-        middle = intermediate_frames[len(between) // 2]
-        one, other = (
-            warp_backward(resize_map(values, *link.confidence.shape), link.flow) >= 0.5
-            for values, link in ((start_map, middle.to_before), (end_map, middle.to_after))
-        )
-        if (one.any() or other.any()) and iou(one, other) < _MIN_AGREEMENT:
-            return None
-        return {frame.index: values for frame, values in interpolate(start_map, end_map, intermediate_frames)}
 
     def _select_keys(self, block: int) -> list[int]:
         """Return the key frames of a block. They depend on no other block, so that no other has to be read."""

@@ -34,6 +34,15 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
     return warped.astype(other.dtype, copy=False)
 
 
+def carry_map(other: NDArray[np.float32], flow: Flow) -> NDArray[np.float32]:
+    """Return `warp_backward` of a map at its own size, for a flow of any size."""
+    height, width = other.shape
+    if flow.shape[:2] != other.shape:
+        scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
+        flow = np.asarray(cv2.resize(cv2.transform(flow, scale), (width, height)), np.float32)
+    return warp_backward(other, flow)
+
+
 def warp_flow(other: Flow, values: NDArray[np.float32], flow: Flow) -> tuple[Flow, NDArray[np.float32]]:
     """Return `warp_backward` of another flow and of a map of its size, in half the time of two calls."""
     # OpenCV is fast for one channel and for four, but not for two or three. A complex number copies x and y at once.

@@ -12,12 +12,12 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.motion_cues import CUES, compute_motion_cues
 from isomer.flow.warp import pixel_grid, resize_map
-from isomer.masks import Logits, Probability, Window, to_probability
+from isomer.masks import Probability, Window, to_probability
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
-from isomer.runtime.network import Inputs, NetworkFunction, load_network
+from isomer.runtime.network import Inputs, load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
 _MARGIN = 0.1  # space around an object, as a fraction of its longer side
@@ -38,10 +38,8 @@ class DetailRefiner:
 
     def __init__(self, size: int, runtime: Runtime = Runtime()) -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
-        self._network = self._load(runtime) if size else None
-
-    def _load(self, runtime: Runtime) -> NetworkFunction:
-        return load_network("detail", runtime, threads=max(usable_cores() // 2, 1))  # the other stages need the rest
+        threads = max(usable_cores() // 2, 1)  # the other stages need the rest
+        self._network = load_network("detail", runtime, threads=threads) if size else None
 
     @property
     def is_on(self) -> bool:
@@ -66,7 +64,7 @@ class DetailRefiner:
         width, height = image.size
         columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
         refined, size = resize_map(rough, rows, columns), (self._side, self._side)
-        for box in self._find_close_ups(rough >= 0.5):
+        for box in find_close_ups(rough >= 0.5):
             window = _to_window(box, refined.shape)
             rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
             close_up, part = image.resize(size, _to_window(rounded, (height, width))), refined[window]
@@ -78,16 +76,8 @@ class DetailRefiner:
                 "last": _carry_known(known, rounded, self._side // 2)[None],
                 "share": np.array([part.size / refined.size], np.float32),
             }
-            part[:] = to_probability(resize_map(self._predict(self._network, inputs, part), *part.shape))
+            part[:] = to_probability(resize_map(self._network(inputs)[0][0], *part.shape))
         return refined
-
-    def _find_close_ups(self, mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
-        return find_close_ups(mask)
-
-    def _predict(self, network: NetworkFunction, inputs: Inputs, rough: Probability) -> Logits:
-        """Return the logits of a close-up; `_legacy` mixes in `rough`, the map of that part."""
-        logits: Logits = network(inputs)[0][0]
-        return logits
 
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""

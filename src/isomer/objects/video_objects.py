@@ -46,7 +46,7 @@ class VideoObjects:
             labels = self.labels[position]
             if selected is not None:
                 labels = np.where(np.isin(labels, list(selected)), labels, 0).astype(np.uint8)
-            yield frame.replace(labels=upsample_labels(labels, frame.mask(threshold), _EDGE_REACH), names=names)
+            yield add_labels(frame, labels, threshold).replace(names=names)
 
     def common_name(self, selected: Collection[int]) -> str | None:
         """Return the name of some objects if all have the same."""
@@ -163,6 +163,11 @@ def tracking_size(frame: Frame) -> tuple[int, int]:
     width, height = frame.size
     scale = min(_SHORT_SIDE / min(height, width), 1)
     return max(1, round(height * scale)), max(1, round(width * scale))
+
+
+def add_labels(frame: SegmentedFrame, labels: LabelMap, threshold: float) -> SegmentedFrame:
+    """Return a frame whose mask at a threshold has the IDs of a smaller label map."""
+    return frame.replace(labels=upsample_labels(labels, frame.mask(threshold), _EDGE_REACH))
 
 
 def upsample_labels(labels: LabelMap, mask: NDArray[np.bool_], reach: int = _MAX_DISTANCE) -> LabelMap:

@@ -92,7 +92,7 @@ def read_wish(options: VideoOptions, only_selected: bool) -> Wish:
     needs_main = not (only_selected and keeps_only_names and not shows_ids)
     needs_bystanders = needs_main and (options.needs_tracking or not only_selected)
     keep, drop = (frozenset(list_names(selectors)) for selectors in (options.keep, options.drop))
-    return Wish(keep, drop, needs_main, needs_bystanders, options.redraws)
+    return Wish(keep, drop, needs_main, needs_bystanders)
 
 
 def store_canvas(frames: Iterable[Frame], canvas: Canvas, results: Results, window: Window | None) -> Iterator[Frame]:

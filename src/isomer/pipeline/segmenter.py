@@ -70,6 +70,7 @@ class Segmenter:
         passes: int | None = SegmenterOptions.passes,
         detail: int | None = SegmenterOptions.detail,
         appearance: int | None = SegmenterOptions.appearance,
+        tracking: int | None = SegmenterOptions.tracking,
         precision: str | None = SegmenterOptions.precision,
         edges: str = SegmenterOptions.edges,
         crop: str | Sequence[int] | None = SegmenterOptions.crop,
@@ -94,7 +95,7 @@ class Segmenter:
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
                 an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and several
-                times for `quality="best"`, `at`, `keep`, `drop`, `names` and `commercial`.
+                times for `at`, `keep`, `drop`, `names` and `commercial`.
             object_threshold: Minimum probability of an object, in (0, 1), to track objects and set `labels`; None to
                 track none.
             at: Point on the object to segment instead of the main one, as (x, y, index of the frame). Whole numbers
@@ -118,7 +119,7 @@ class Segmenter:
         """Yield each frame of a camera at once, with the networks' newest result, moved along the flow.
 
         The networks run in another thread and skip frames, so fast limbs can lag and two runs differ. The arguments
-        are those of a call of the segmenter. `smoothing`, `passes`, `batch` and `ahead` have no effect.
+        are those of a call of the segmenter. `tracking`, `smoothing`, `passes`, `batch` and `ahead` have no effect.
         """
         _check_threshold(object_threshold)
         if self._options.needs_tracking:
@@ -127,7 +128,7 @@ class Segmenter:
 
     def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
         """Yield the probability maps of all objects before they are resized, and the flow to the frame before."""
-        if self._options.needs_choice:
+        if self._options.uses_detector:
             return self._read_maps(self._check(frames), flow)
         return _convert(FrameMaps.to_prediction, self._get_stream().predict_maps(frames, flow=flow))
 

@@ -6,15 +6,18 @@ This is the only place that knows which sources the options allow.
 from __future__ import annotations
 
 import warnings
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from contextlib import closing
+
+import numpy as np
 
 from isomer.errors import ArgumentWarning
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame
 from isomer.networks.detector import load_detector
-from isomer.objects.tracked_object import FrameTime
+from isomer.objects.tracked_object import FrameTime, objects_in
+from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
 from isomer.pipeline.choosing import draw_choice, read_wish, store_canvas
@@ -22,8 +25,9 @@ from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.segment.frames import CheckedFrames
+from isomer.segment.key_frames import FrameMaps
 from isomer.segment.stream import Stream
-from isomer.spool import probability_from_uint8
+from isomer.spool import Spool, probability_from_uint8
 from isomer.tracking.canvas import Canvas
 from isomer.tracking.session import Session
 from isomer.tracking.shots import store_empty_frames
@@ -83,7 +87,7 @@ def fill_results(
         on_frame(frame)
         on_progress(len(results))
 
-    if stream and not options.needs_choice:
+    if stream and not options.uses_detector:
         _store_stream(stream, frames, results, report)
         return
     window = None if options.crop is None else parse_crop(str(options.crop))
@@ -109,14 +113,26 @@ def fill_results(
 def _store_stream(
     stream: Stream, frames: Iterable[Frame], results: Results, on_frame: Callable[[Frame], object]
 ) -> None:
-    def store() -> Iterator[tuple[Frame, Flow | None]]:
-        for frame, values, main_values, flow in maps:
-            results.append(FrameTime(frame.index, frame.time), values, main_values)
-            on_frame(frame)
-            yield frame, flow
+    def store(maps: FrameMaps) -> FrameMaps:
+        results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
+        on_frame(maps.frame)
+        return maps
 
-    with closing(stream.predict_maps(frames)) as maps:
-        _identify(store(), results)
+    with closing(stream.predict_maps(frames, flow=not stream.tracks)) as predicted:
+        if stream.tracks:
+            _store_tracked_objects(map(store, predicted), results)
+        else:
+            _identify(((maps.frame, maps.flow) for maps in map(store, predicted)), results)
+
+
+def _store_tracked_objects(stream: Iterable[FrameMaps], results: Results) -> None:
+    """Store the objects and the cuts of maps that have the tracker's IDs."""
+    cuts = []
+    with Spool(np.uint8) as labels:
+        for position, maps in enumerate(stream):
+            labels.append(maps.to_labels(results.threshold))
+            cuts += [position] if position and maps.starts_shot else []
+        results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), cuts)
 
 
 def _warn_unused(options: VideoOptions) -> None:

@@ -66,6 +66,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
     passes: int | None = VideoOptions.passes,
     detail: int | None = VideoOptions.detail,
     appearance: int | None = VideoOptions.appearance,
+    tracking: int | None = VideoOptions.tracking,
     precision: str | None = VideoOptions.precision,
     edges: str = VideoOptions.edges,
     crop: str | Sequence[int] | None = VideoOptions.crop,

@@ -14,6 +14,8 @@ from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.masks import Window
 from isomer.media import Frame
+from isomer.media.labels import resize_labels
+from isomer.objects.video_objects import tracking_size
 from isomer.segment.key_frames import FrameMaps
 
 
@@ -49,12 +51,11 @@ def restore_maps(maps: FrameMaps, window: Window) -> FrameMaps:
     """Return the maps of the whole frame from those of its part; the rest is certainly background."""
     whole = _whole_frame(maps.frame)
     main_values = place_in_frame(maps.main_values, window, whole)
-    return FrameMaps(
-        whole,
-        main_values if maps.values is maps.main_values else place_in_frame(maps.values, window, whole),
-        main_values,
-        maps.flow,
-    )
+    values = main_values if maps.values is maps.main_values else place_in_frame(maps.values, window, whole)
+    owners = maps.owners
+    if owners is not None:
+        owners = resize_labels(place_in_frame(owners, window, whole, cv2.INTER_NEAREST), tracking_size(whole))
+    return maps._replace(frame=whole, values=values, main_values=main_values, owners=owners)
 
 
 def place_in_frame(

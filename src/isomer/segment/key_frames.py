@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 
@@ -12,7 +13,7 @@ from isomer.flow import ANCHOR_INTERVAL, Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
 from isomer.masks import Probability
-from isomer.media import Frame
+from isomer.media import Frame, LabelMap
 from isomer.segment.network_input import NetworkInput, PreparedFrame
 from isomer.spool import probability_from_uint8
 
@@ -59,12 +60,23 @@ class FrameMaps(NamedTuple):
         values: Map of all objects, if bystanders were requested; otherwise `main_values`.
         main_values: Map without bystanders.
         flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
+        owners: ID of the most likely object at every pixel, uint8 [h, w] of `tracking_size`. Only the tracker sets it,
+            if bystanders were requested; without it, objects get their IDs from the regions of the map and the flow.
+        starts_shot: Whether the frame is the first of a shot; only the tracker sets it.
     """
 
     frame: Frame
     values: NDArray[np.uint8]
     main_values: NDArray[np.uint8]
     flow: Flow | None
+    owners: LabelMap | None = None
+    starts_shot: bool = False
+
+    def to_labels(self, threshold: float) -> LabelMap:
+        """Return the label map of a frame that has `owners`, at their size."""
+        assert self.owners is not None
+        values = cv2.resize(self.values, self.owners.shape[::-1], interpolation=cv2.INTER_AREA)
+        return np.asarray(self.owners * (values >= 255 * threshold), np.uint8)
 
     def to_prediction(self) -> Prediction:
         """Return `values` as probabilities."""

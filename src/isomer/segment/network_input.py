@@ -58,7 +58,7 @@ class InputBuilder:
             max_step=max_step,
             both=preset.views > 1,
             key_interval=preset.key_interval,
-            is_sparse=preset.detail > 0,
+            is_sparse=preset.detail > 0 or preset.tracking > 0,
         )
 
     def prepare(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:

@@ -25,7 +25,7 @@ def settle_maps(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
             empty = np.zeros_like(maps.values)
             yield maps._replace(values=empty, main_values=empty)
         elif held and _shows_the_same(held.frame, maps.frame):
-            yield maps._replace(values=held.values, main_values=held.main_values)
+            yield maps._replace(values=held.values, main_values=held.main_values, owners=held.owners)
         else:
             held = maps
             yield maps

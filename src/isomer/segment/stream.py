@@ -14,15 +14,17 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from isomer.flow import ANCHOR_INTERVAL, create_flow
+from isomer.flow import ANCHOR_INTERVAL, Flow, create_flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
+from isomer.networks.sam2 import Sam2, load_sam2
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
+from isomer.objects.video_objects import add_labels
 from isomer.options import MIN_APPEARANCE, SegmenterOptions, parse_crop
 from isomer.prefetch import Stages, prefetch
 from isomer.runtime import Runtime, create_backend
@@ -31,7 +33,7 @@ from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_maps
 from isomer.segment.edges import EdgeRefiner
 from isomer.segment.fork_guard import check_process
-from isomer.segment.frame_maps import fill_frames
+from isomer.segment.frame_maps import fill_frames, interpolate_with_detail
 from isomer.segment.frames import open_capture, validate_frames
 from isomer.segment.inference import BatchRunner
 from isomer.segment.key_frames import FrameMaps, KeyFrame, group_by_key_frame
@@ -42,6 +44,7 @@ from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFra
 from isomer.segment.parking import FrameParking
 from isomer.segment.smoothing import smooth
 from isomer.segment.still_frames import settle_maps
+from isomer.segment.tracked_frames import track_frames
 from isomer.spool import probability_to_uint8
 from isomer.timing import timed_items
 
@@ -77,36 +80,43 @@ class Stream:
             side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
             self._compute_appearance = load_appearance_network(runtime, side)
         self._refiner = DetailRefiner(preset.detail, runtime)
+        self._sam = load_sam2(runtime) if preset.tracking else None
         self._preset, self._max_step = preset, options.max_step
         self._window = None if options.crop is None else parse_crop(str(options.crop))
         self._refine_edges = EdgeRefiner(options.edges, runtime, self._window)
         self._takes_small_frames = isinstance(preset.flow, str)  # the estimators of users may need all pixels
         self._ahead = options.ahead
 
+    @property
+    def tracks(self) -> bool:
+        """Whether the tracker draws the objects and gives them their IDs."""
+        return self._sam is not None
+
     def segment(self, frames: Frames, object_threshold: float | None = None) -> Generator[SegmentedFrame, None, None]:
         """Yield the segmented frames, with `labels` unless the threshold is None. Closing this ends its threads."""
         has_objects = object_threshold is not None
-        stream = self.predict_maps(frames, flow=has_objects, bystanders=has_objects)
-        return self._segment(stream, object_threshold, min(self._ahead, 1))
+        stream = self.predict_maps(frames, flow=has_objects and not self.tracks, bystanders=has_objects)
+        return self._segment(stream, object_threshold, min(self._ahead, 1), has_ids=self.tracks)
 
     def follow(self, frames: Frames, object_threshold: float | None = None) -> Generator[SegmentedFrame, None, None]:
         """Yield the same without delay, with the networks' newest result; see `isomer.segment.live`."""
         check_process()
         stream = self._predict_live(self._read(frames), object_threshold is not None)
-        return self._segment(stream, object_threshold, ahead=0)
+        return self._segment(stream, object_threshold, ahead=0, has_ids=False)
 
     def predict_maps(
-        self, frames: Frames, *, flow: bool = True, bystanders: bool = True
+        self, frames: Frames, *, flow: bool = True, bystanders: bool = True, first_position: int = 0
     ) -> Generator[FrameMaps, None, None]:
         """Yield the maps of a video as results store them.
 
         Args:
             frames: Frames in order.
             flow: Whether to estimate the flow to the frame before.
-            bystanders: Whether to refine the map of all objects too.
+            bystanders: Whether to draw all objects too, not only the main ones.
+            first_position: Position of the first frame in the video, for a shard.
         """
         check_process()
-        return self._predict(self._read(frames), flow, bystanders)
+        return self._predict(self._read(frames), flow, bystanders, first_position)
 
     def without_crop(self) -> Stream:
         """Return a stream with the same networks whose `predict_maps` takes frames that are cropped already."""
@@ -137,19 +147,25 @@ class Stream:
         return validated if self._window is None else crop_frames(validated, self._window)
 
     def _segment(
-        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int
+        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int, has_ids: bool
     ) -> Generator[SegmentedFrame, None, None]:
         refine_edges = self._refine_edges.start_video()
-        refined = ((refine_edges(maps.frame, maps.values), maps.flow) for maps in stream)
-        with closing(stream), closing(prefetch(refined, ahead)) as segmented:
-            if object_threshold is None:
+
+        def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
+            frame = refine_edges(maps.frame, maps.values)
+            if object_threshold is not None and maps.owners is not None:
+                frame = add_labels(frame, maps.to_labels(object_threshold), object_threshold)
+            return frame, maps.flow
+
+        with closing(stream), closing(prefetch(map(refine, stream), ahead)) as segmented:
+            if object_threshold is None or has_ids:
                 yield from map(itemgetter(0), segmented)
             else:
                 yield from track_stream(segmented, object_threshold)
 
     def _predict_live(self, frames: Iterator[Frame], objects: bool) -> Generator[FrameMaps, None, None]:
         memory, age = Memory(self._compute_appearance, self._preset.key_interval), 0
-        backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
+        backward_flow = self._create_backward_flow()
         last: Probability | None = None
 
         def predict(request: Request) -> Probability:
@@ -176,7 +192,9 @@ class Stream:
         """Return the maps of whole frames."""
         return stream if self._window is None else map(partial(restore_maps, window=self._window), stream)
 
-    def _predict(self, frames: Iterator[Frame], needs_flow: bool, bystanders: bool) -> Generator[FrameMaps, None, None]:
+    def _predict(
+        self, frames: Iterator[Frame], needs_flow: bool, bystanders: bool, first_position: int
+    ) -> Generator[FrameMaps, None, None]:
         first = next(frames)
         pixels = math.prod(first.size)
         ahead = (self._ahead + 1) // 2 if pixels > HD_FRAME else self._ahead  # a key frame holds the frames before it
@@ -190,18 +208,43 @@ class Stream:
             elif pixels > LARGE_FRAME:
                 stages.ahead = 0
             frames = stages.prefetch(frames, min(self._ahead, 1) if pixels > LARGE_FRAME else self._ahead)
-            key_frames = self._group(self._inputs.prepare(frames), needs_flow)
-            if pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
-                key_frames = stages.prefetch(key_frames)
-            key_maps = stages.prefetch(self._run(key_frames, executor))
-            maps = self._restore(settle_maps(fill_frames(key_maps, self._refiner, bystanders, fetch)))
+            prepared = self._inputs.prepare(frames)
+            if self._sam:
+                maps = self._track(self._sam, stages.prefetch(prepared), executor, bystanders, first_position)
+                maps = (item._replace(frame=fetch(item.frame)) for item in maps)
+                maps = self._add_flow(maps) if needs_flow else maps
+            else:
+                key_frames = self._group(prepared, needs_flow)
+                if pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
+                    key_frames = stages.prefetch(key_frames)
+                maps = fill_frames(stages.prefetch(self._run(key_frames, executor)), self._refiner, bystanders, fetch)
+            maps = self._restore(settle_maps(maps))
             yield from stages.prefetch(maps, min(self._ahead, 1) if pixels > LARGE_FRAME else 2 * self._ahead)
+
+    def _track(
+        self, sam: Sam2, frames: Iterable[PreparedFrame], executor: Executor | None, bystanders: bool, start: int
+    ) -> Iterator[FrameMaps]:
+        memory = Memory(self._compute_appearance, self._preset.key_interval, executor)
+
+        def propose(inputs: NetworkInput) -> Probability:
+            return memory.update(inputs, lambda: self._runner.predict([inputs])[0], backward=None, frames=0)
+
+        frames, fill = timed_items("cuts", iter(frames)), partial(interpolate_with_detail, self._refiner)
+        maps = track_frames(frames, propose, sam, fill, self._preset, has_objects=bystanders, first_position=start)
+        return timed_items("tracking", maps)
+
+    def _add_flow(self, stream: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
+        backward_flow = self._create_backward_flow()
+        return (maps._replace(flow=backward_flow(maps.frame, maps.starts_shot)) for maps in stream)
+
+    def _create_backward_flow(self) -> BackwardFlow:
+        return BackwardFlow() if self._window is None else WholeBackwardFlow()
 
     def _group(self, frames: Iterable[PreparedFrame], needs_flow: bool) -> Iterator[KeyFrame]:
         preset = self._preset
         needs_matches = preset.smoothing or preset.key_interval > 1 or preset.appearance or preset.detail
         matcher = KeyFrameMatcher(preset.size) if needs_matches else None
-        backward_flow = BackwardFlow() if self._window is None else WholeBackwardFlow()
+        backward_flow = self._create_backward_flow()
         frames = timed_items("cuts", iter(frames))
         return timed_items("matching", group_by_key_frame(frames, matcher, backward_flow if needs_flow else None))
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask, Probability, find_outline
+from isomer.masks import Mask, Probability
 from isomer.media import LabelMap
 from isomer.media.labels import MAX_ID, object_ids, resize_labels
 from isomer.objects.tracked_object import LazyMaps
@@ -20,7 +20,7 @@ from isomer.results import Results
 from isomer.spool import probability_to_uint8
 from isomer.tracking.choice import Choice, Role
 from isomer.tracking.drawing import draw_tracked
-from isomer.tracking.geometry import box_around, distance_to, measure_fringe, subtract
+from isomer.tracking.geometry import box_around, subtract
 from isomer.tracking.layers import Layers, keep_part, select_certain, select_large
 from isomer.tracking.proposers import propose_thing
 from isomer.tracking.rules import RULES
@@ -68,11 +68,8 @@ class Canvas(ExitStack):
         results, stop = self._open_layer(choice.role), choice.before or shot.positions.stop
         absent = {position for position in shot.positions if not choice.after < position < stop}
 
-        def read_mask(position: int) -> Mask:
-            return Layers(self.streamed, position, shot.map_shape(position)).mask_of(thing.object_id)
-
-        for prompts in filter(None, propose_thing(tracker, thing, object_id, self.streamed)):
-            frames, position = tracker.track(prompts, read_mask), None
+        for prompts in propose_thing(tracker, thing, object_id):
+            frames, position = tracker.track(prompts, lambda n: np.zeros(shot.map_shape(n), bool)), None
             for position in draw_tracked(shot, results, prompts[0], frames, fixed=absent):
                 yield position
             if position is not None:
@@ -98,9 +95,8 @@ class Canvas(ExitStack):
         ids = stream.owners * stays
         for role in Role.BYSTANDER, Role.MAIN, Role.NAMED:  # from back to front
             if layer := layers.get(role):
-                probability = _average_outlines(layer, stream)
-                total, ids = np.maximum(total, probability), np.where(layer.mask, layer.owners, ids)
-                main = np.maximum(main, probability) if role is Role.MAIN else main
+                total, ids = np.maximum(total, layer.probability), np.where(layer.mask, layer.owners, ids)
+                main = np.maximum(main, layer.probability) if role is Role.MAIN else main
         labels = resize_labels(ids.astype(np.uint8), streamed.labels[position].shape)
         return DrawnFrame(probability_to_uint8(total), probability_to_uint8(main), labels)
 
@@ -137,19 +133,6 @@ class Canvas(ExitStack):
         if not (object_id := next(same, 0)):
             warnings.warn(f"more than {MAX_ID} objects, so some are left out; choose a part (start, end)", stacklevel=2)
         return object_id
-
-
-def _average_outlines(tracked: Layers, stream: Layers) -> Probability:
-    """Return the tracked map, averaged with the stream's where both have about the same outline.
-
-    SAM 2 decides about parts. But its outline is hard even in hair, and the edge network would take that for certain.
-    """
-    if not (tracked.mask & stream.mask).any():
-        return tracked.probability
-    parts = subtract(tracked.mask, stream.mask) | subtract(stream.mask, tracked.mask)
-    width = measure_fringe(tracked.mask)
-    weight = np.minimum(distance_to(parts) / width, 2 - distance_to(find_outline(tracked.mask) > 0) / width).clip(0, 1)
-    return np.asarray(tracked.probability + weight / 2 * (stream.probability - tracked.probability), np.float32)
 
 
 def _select_rest(probability: Probability, mask: Mask, drawn: Mask) -> Mask:

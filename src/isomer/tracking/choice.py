@@ -27,14 +27,12 @@ class Wish(NamedTuple):
         drop: Names of the things to leave out.
         needs_main: Whether outputs show the main things.
         needs_bystanders: Whether they may show others that have no name in `keep`.
-        redraws: Whether to track also the things that the stream shows well.
     """
 
     keep: frozenset[str] = frozenset()
     drop: frozenset[str] = frozenset()
     needs_main: bool = True
     needs_bystanders: bool = False
-    redraws: bool = False
 
 
 class Role(IntEnum):
@@ -51,16 +49,19 @@ class Choice(NamedTuple):
     Attributes:
         thing: The thing.
         role: Why it is chosen.
-        is_tracked: Whether the tracker draws it; if not, it is the stream's object as it is.
         after: Position of the last frame before the thing's own in which another of its kind has its place, or -1.
         before: The same for the first such frame after them; None without one.
     """
 
     thing: Thing
     role: Role
-    is_tracked: bool
     after: int = -1
     before: int | None = None
+
+    @property
+    def is_tracked(self) -> bool:
+        """Whether it is still to be tracked; if not, it is an object of the stream."""
+        return not self.thing.object_id
 
 
 def choose(shots: Sequence[Sequence[Thing]], wish: Wish) -> list[list[Choice]]:
@@ -86,8 +87,7 @@ def _choose_in_shot(things: Sequence[Thing], named: Sequence[Thing], wish: Wish)
     for role, group in zip(Role, (main, bystanders, named), strict=True):
         for thing in group:
             if all(thing is not choice.thing for choice in choices):
-                is_tracked = not thing.object_id or (wish.redraws and (role is Role.MAIN or thing in named))
-                choices.append(Choice(thing, role, is_tracked, *_find_rivals(thing, things)))
+                choices.append(Choice(thing, role, *_find_rivals(thing, things)))
     return choices
 
 

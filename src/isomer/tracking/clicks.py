@@ -29,6 +29,7 @@ from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals, Whole, select_likely
 
 _TOUCH = 4  # distance in pixels within which a point or a mask touches a mask
+_SURE = 2  # logit from which on a pixel surely belongs to a thing
 _MIN_WHOLE = 0.1  # area of an object, as a fraction of that of the best one, below which it is a speck
 
 
@@ -126,7 +127,10 @@ class ClickReader:
         apart = [thing for thing in things if coverage(thing.mask, stays) < RULES.min_share]
         # SAM 2 finds no thing of its own in a fringe: then what lies beside the wholes goes.
         apart = apart or [Candidate(np.where(touched_regions(shown & ~stays, clicked), CERTAIN, -CERTAIN), 0)]
-        return proposals.rank(Candidate(np.where(stays, -CERTAIN, c.logits), c.quality) for c in apart)
+        # A ragged whole can reach into a thing in front of it; there the thing decides if it is sure.
+        return proposals.rank(
+            Candidate(np.where(stays & (c.logits < _SURE), -CERTAIN, c.logits), c.quality) for c in apart
+        )
 
     def _sharpen(self, prompt: Prompt, thing: Candidate) -> Logits:
         """Return the logits of a thing, from a close-up of its own if the first cuts it off."""

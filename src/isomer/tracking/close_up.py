@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, iou
-from isomer.networks.sam2 import MASK_SIDE, SIDE, Memory, PointKind, Proposal, Sam2
+from isomer.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 from isomer.tracking.geometry import box_around, draw_box, spread_points
 from isomer.tracking.prompt import Box, Point
 
@@ -73,15 +73,18 @@ class CloseUp:
         image: RGB image of the frame, uint8 [H, W, 3].
         window: The part.
         shape: Height and width of the logits.
+        side: Side in pixels of the square in which the network reads the part.
     """
 
-    def __init__(self, sam: Sam2, image: NDArray[np.uint8], window: Box, shape: tuple[int, int]) -> None:
-        self._sam, self._shape = sam, shape
+    def __init__(
+        self, sam: Sam2, image: NDArray[np.uint8], window: Box, shape: tuple[int, int], side: int = SIDE
+    ) -> None:
+        self._sam, self._shape, self._side = sam, shape, side
         size = np.array(image.shape[1::-1])
         start = np.floor(np.array(window[:2]) * size).astype(int)
         end = np.minimum(np.ceil(np.add(window[:2], window[2:]) * size), size).astype(int)
         self._corner, self._sides = start / size, (end - start) / size  # x and y, as fractions of the frame
-        self._features = sam.encode(image[start[1] : end[1], start[0] : end[0]])
+        self._features = sam.encode(image[start[1] : end[1], start[0] : end[0]], side)
 
     def decode(
         self, add: Sequence[Point] = (), remove: Sequence[Point] = (), box: Box | None = None
@@ -107,17 +110,26 @@ class CloseUp:
         nearest = [max(answer, key=lambda candidate: iou(candidate.mask, mask)).logits for answer in answers]
         return np.asarray(np.mean(nearest, 0) + _ROUGH_WEIGHT * rough, np.float32)
 
-    def find(self, references: Sequence[Memory], previous: Memory | None = None) -> Proposal | None:
-        """Return the object of other frames, with logits of the whole frame; None if it is not visible."""
+    def find(
+        self, references: Sequence[Memory], previous: Memory | None = None, expected: Mask | None = None
+    ) -> Proposal | None:
+        """Return the object of other frames, with logits of the whole frame; None if it is not visible.
+
+        Of SAM 2's three masks, it prefers the one that is like the expected mask: not now a shirt, then its wearer.
+        """
         proposals = self._sam.decode(self._sam.attend(self._features, references, previous))
-        best = max(proposals[1:], key=lambda proposal: proposal.quality)
+        shape = proposals[0].logits.shape
+        near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
+        best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))
         return best._replace(logits=self._paste(best.logits)) if best.is_visible else None
 
     def memorize(self, mask: Logits | Proposal) -> Memory:
         """Return the memory of the object's mask, a given one or that of `find`."""
         if isinstance(mask, Proposal):
-            return self._sam.memorize(self._features, mask._replace(logits=self._crop(mask.logits - _BIAS, MASK_SIDE)))
-        return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), SIDE))
+            return self._sam.memorize(
+                self._features, mask._replace(logits=self._crop(mask.logits - _BIAS, self._side // 4))
+            )
+        return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side))
 
     def cuts_off(self, mask: Mask) -> bool:
         """Whether a mask reaches a border of the part behind which the frame goes on."""

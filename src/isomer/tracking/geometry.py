@@ -97,3 +97,20 @@ def spread_points(mask: Mask, count: int, weights: NDArray[np.float32] | float =
         points.append((float(columns[best] + 0.5) / mask.shape[1], float(rows[best] + 0.5) / mask.shape[0]))
         distance = np.minimum(distance, np.hypot(rows - rows[best], columns - columns[best]))
     return points
+
+
+def measure_thickness(mask: Mask) -> float:
+    """Return the diameter of the largest disk in a mask, as a fraction of the frame's diagonal."""
+    return float(2 * depth_in(mask).max() / np.hypot(*mask.shape))
+
+
+def remove_thin(mask: Mask, thickness: float) -> Mask:
+    """Return a mask without what is thinner than so many pixels."""
+    side = max(round(thickness), 1) | 1
+    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_OPEN, np.ones((side, side), np.uint8)) > 0)
+
+
+def largest_region(mask: Mask) -> Mask:
+    """Return the largest connected region of a mask; the mask itself if it is empty."""
+    count, regions, statistics, _ = cv2.connectedComponentsWithStats(mask.view(np.uint8))
+    return np.asarray(regions == 1 + statistics[1:, cv2.CC_STAT_AREA].argmax()) if count > 1 else mask

@@ -18,7 +18,7 @@ from isomer.tracking.tracker import Tracker
 Proposer = Callable[[Shot, Results], Iterable[Prompt]]
 """Function from a shot and the results of its video to prompts, for any objects and frames of the shot."""
 
-_PROMPTS = 4  # of an object in a shot; the tracker's time grows with their square
+_PROMPTS = 4  # rough ones of an object in a shot; the tracker begins at one that the others confirm
 
 
 def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None = None) -> Iterator[Prompt]:
@@ -41,12 +41,8 @@ def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None 
                 yield Prompt(position, object_id, rough=rough, effect=Effect.REDRAW)
 
 
-def propose_thing(tracker: Tracker, thing: Thing, object_id: int, streamed: Results) -> Iterator[list[Prompt]]:
+def propose_thing(tracker: Tracker, thing: Thing, object_id: int) -> Iterator[list[Prompt]]:
     """Yield prompts for a thing until some work: rough ones that must confirm each other, then its best box."""
-    if thing.object_id:
-        prompts = propose_from_maps(tracker.shot, streamed, [thing.object_id])
-        yield [Prompt(prompt.position, object_id, rough=prompt.rough) for prompt in prompts]
-        return
     count = min(len(thing.sightings), _PROMPTS)
     sightings = [thing.sightings[n] for n in np.linspace(0, len(thing.sightings) - 1, count).round().astype(int)]
     sightings.sort(key=lambda sighting: -sighting.weight)

@@ -1,4 +1,4 @@
-"""The tuned values of choosing things; `benchmarks/everyday.py --rule NAME=VALUE` measures another."""
+"""The tuned values of choosing and tracking; `benchmarks/everyday.py --rule NAME=VALUE` measures another."""
 
 from __future__ import annotations
 
@@ -40,3 +40,40 @@ class ChoiceRules:
 
 
 RULES = ChoiceRules()
+
+
+@dataclass(frozen=True)
+class TrackingRules:
+    """The values of the stage that tracks. Support is the fraction of a mask that the proposer's map shows."""
+
+    # frames from the next one to be finished to the last one that is read
+    look_ahead: int = 48
+    # frames between two votes of the proposer; twice as many while they agree with the objects
+    vote_interval: int = 12
+    # support from which on an object begins or returns, and below which it ends
+    min_support: float = 0.6
+    lost_support: float = 0.15
+    # area from which on a region that no object explains may become one, and from which on it may in a few frames
+    # only; both as fractions of the area of all objects
+    min_area: float = 0.04
+    large_area: float = 0.25
+    # area below which a region belongs to the object that it is attached to, as a fraction of that object's area
+    attached_area: float = 0.2
+    # frames between two tries to add a smaller region
+    retry_interval: int = 96
+    # area, as a fraction of the frame, from which on a thing at rest that the camera turns to is a new object
+    near_area: float = 0.08
+    # weight of an object's last logits in its next ones, where the picture is the same
+    inertia: float = 0.5
+    # number of main objects, and of bystanders, at one time
+    max_objects: int = 6
+    # disagreement of two key frames from which on the frame in their middle becomes one: the diameter of a disk as a
+    # fraction of the diagonal, or an area as a fraction of that of the objects
+    max_gap_thickness: float = 0.025
+    max_gap_area: float = 0.15
+    # time that the tracker gets with each frame, and the most that it can save up, in runs of SAM 2's encoder
+    allowance: float = 0.15
+    max_savings: float = 24
+
+
+TRACKING = TrackingRules()

@@ -10,7 +10,9 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections import matching
 from isomer.flow.backward import add_backward_flow
+from isomer.flow.correspondence import IntermediateFrame
 from isomer.media import Frame, LabelMap, RenderOptions, SegmentedFrame, find_format, open_outputs
 from isomer.media.frame import Source
 from isomer.objects.tracker import track_stream
@@ -74,6 +76,14 @@ def create_writer(kind: str, path: str | Path | None, source: Source, threshold:
 def default_path(kind: str, source: Source) -> Path:
     """Return where an output goes by default: `clip_overlay.mp4` beside `clip.mp4`."""
     return find_format(kind).default_path(source)
+
+
+def interpolate(
+    before: NDArray[np.float32], after: NDArray[np.float32], between: Iterable[IntermediateFrame]
+) -> Iterator[tuple[Frame, NDArray[np.float32]]]:
+    """Yield the frames between two key frames, each with its probability map at the resolution of the flow."""
+    for frame, position, to_before, to_after in between:
+        yield frame, matching.interpolate(before, after, position, to_before, to_after)
 
 
 def track_objects(

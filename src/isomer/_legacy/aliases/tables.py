@@ -88,6 +88,9 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "DISFlow.match": "estimate_gray",
         "DISFlow.shrunk_gray": "to_gray",
     },
+    "isomer.flow.interpolation": {
+        "interpolate": ("isomer._legacy.aliases.functions:interpolate", "isomer.flow.interpolation.interpolate_frame")
+    },
     "isomer.flow.key_frames": {
         "FrameMotion(opens_shot)": "starts_shot",
         "FrameMotion.opens_shot": "starts_shot",

@@ -1,0 +1,97 @@
+"""Frames of one shot in any order, with the optical flow between them."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections import OrderedDict
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
+from isomer.media import Frame
+from isomer.media.images.resize import network_size
+
+MAP_SIZE = 512
+"""Maps of a shot have about as many pixels as a square of this side; its images have up to four times as many."""
+
+
+class Match(NamedTuple):
+    """The flow between two frames, and from those between to both.
+
+    Attributes:
+        forward: Correspondence from the earlier frame to the later one.
+        backward: Correspondence from the later frame to the earlier one.
+        between: The frames between them, in order.
+    """
+
+    forward: Correspondence
+    backward: Correspondence
+    between: list[IntermediateFrame]
+
+
+class FrameWindow(ABC):
+    """Frames of one shot by their positions in the video.
+
+    Args:
+        cached_frames: Number of frames whose flow is kept, about 3 MB each.
+    """
+
+    def __init__(self, cached_frames: int) -> None:
+        self._cached_frames = cached_frames
+        self._matches: OrderedDict[tuple[int, int], Match] = OrderedDict()
+
+    @abstractmethod
+    def frame(self, position: int) -> Frame:
+        """Return a frame."""
+
+    def image(self, position: int) -> NDArray[np.uint8]:
+        """Return the RGB image of a frame, uint8 [H, W, 3], of at most about a megapixel."""
+        decoded = self.frame(position).decoded
+        size = min(decoded.size, network_size(*decoded.size, 2 * MAP_SIZE, 1))
+        return decoded.compute() if size == decoded.size else decoded.resize(size)
+
+    def map_shape(self, position: int) -> tuple[int, int]:
+        """Return the (height, width) of a frame's maps; it is the same for all, but this frame is read."""
+        width, height = self.frame(position).size
+        return min((height, width), network_size(width, height, MAP_SIZE, 1)[::-1])
+
+    def match(self, start: int, end: int) -> Match:
+        """Return the flow between a frame and a later one."""
+        if (match := self._matches.pop((start, end), None)) is None:
+            first, *between, last = map(self.frame, range(start, end + 1))
+            matcher = KeyFrameMatcher(MAP_SIZE)
+            matcher([], first, starts_shot=True)
+            interval = matcher(between, last, starts_shot=False)
+            assert interval is not None
+            match = Match(interval.forward, interval.backward, list(interval.between))
+        self._matches[start, end] = match
+        while sum(last - first for first, last in self._matches) > self._cached_frames:
+            self._matches.popitem(last=False)
+        return match
+
+    def link(self, position: int, other: int) -> Correspondence:
+        """Return the correspondence from a frame to another one, earlier or later."""
+        return self.match(position, other).forward if position < other else self.match(other, position).backward
+
+
+class HeldFrames(FrameWindow):
+    """The frames of a stream that wait for their maps; see `FrameWindow`."""
+
+    def __init__(self, cached_frames: int) -> None:
+        super().__init__(cached_frames)
+        self._frames: dict[int, Frame] = {}
+
+    def frame(self, position: int) -> Frame:
+        """Return a frame that is held."""
+        return self._frames[position]
+
+    def add(self, position: int, frame: Frame) -> None:
+        """Hold a frame."""
+        self._frames[position] = frame
+
+    def forget_before(self, position: int) -> None:
+        """Free the earlier frames and their flow."""
+        self._frames = {n: frame for n, frame in self._frames.items() if n >= position}
+        self._matches = OrderedDict(item for item in self._matches.items() if item[0][0] >= position)

@@ -1,0 +1,202 @@
+"""Choose once, then track: the stage in which SAM 2 draws the objects that the network proposes.
+
+Frames wait for a bounded time, in which a new object is confirmed, outlined where it is clear, and traced back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
+from itertools import pairwise, repeat
+
+import numpy as np
+
+from isomer.flow import ANCHOR_INTERVAL
+from isomer.flow.frame_window import HeldFrames
+from isomer.flow.key_frames import CALM_DISTANCE, MAX_KEY_DISTANCE
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability
+from isomer.media import Frame, LabelMap
+from isomer.networks.sam2 import Sam2
+from isomer.objects.video_objects import tracking_size
+from isomer.options import QualityPreset
+from isomer.segment.key_frames import FrameMaps
+from isomer.segment.main_object import keep_main_object
+from isomer.segment.network_input import NetworkInput, PreparedFrame
+from isomer.spool import probability_to_uint8
+from isomer.tracking.geometry import measure_thickness
+from isomer.tracking.group import ObjectGroup
+from isomer.tracking.identities import Identities
+from isomer.tracking.rules import TRACKING
+from isomer.tracking.tracks import Fill, KeyFrameTracker, Track
+from isomer.tracking.votes import Propose
+
+RESTART_INTERVAL = 75 * ANCHOR_INTERVAL
+"""Frames after which tracking begins anew, so that shards of a video have the same maps: a minute at 60 a second."""
+MAX_DELAY = TRACKING.look_ahead + 2 * MAX_KEY_DISTANCE
+"""Largest number of later frames on which a frame's map depends in this stage."""
+
+_OBJECT_COST = 0.4  # time of finding one object in a key frame, as a fraction of that of SAM 2's encoder
+
+
+class _Budget:
+    """The time that the tracker may still take, in runs of SAM 2's encoder. It grows with every frame."""
+
+    def __init__(self, group: ObjectGroup, key_interval: int) -> None:
+        self._group, self._savings = group, TRACKING.max_savings
+        self._allowance = max(TRACKING.allowance, 4 / key_interval)  # a short interval asks for more key frames
+
+    def add_frame(self) -> None:
+        self._savings = min(self._savings + self._allowance, TRACKING.max_savings)
+
+    def spend(self, is_needed: bool = False) -> bool:
+        """Pay for a key frame if there is time for it, or if it is needed in any case; return whether it is paid."""
+        cost = 1 + _OBJECT_COST * max(len(self._group.tracks), 1)
+        if self._savings < cost and not is_needed:
+            return False
+        self._savings = max(self._savings - cost, 0)
+        return True
+
+
+def track_frames(
+    frames: Iterable[PreparedFrame],
+    propose: Callable[[NetworkInput], Probability],
+    sam: Sam2,
+    fill: Fill,
+    preset: QualityPreset,
+    *,
+    has_objects: bool,
+    first_position: int = 0,
+) -> Iterator[FrameMaps]:
+    """Yield the maps of all frames, without flow.
+
+    Args:
+        frames: Frames of the video; those with a network input may become key frames.
+        propose: Estimates the objects from such an input.
+        sam: The network that draws them.
+        fill: Draws the frames between its key frames.
+        preset: Size of its close-ups, and largest distance of its key frames.
+        has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
+        first_position: Position of the first frame in the video.
+    """
+    identities, tracking = Identities() if has_objects else None, None
+    for position, (frame, _, starts_shot, network_input) in enumerate(frames, first_position):
+        propose_here = cache(partial(propose, network_input)) if network_input else None
+        if tracking and starts_shot:
+            yield from tracking.finish()
+        elif tracking and position % RESTART_INTERVAL == 0:  # this key frame ends the old tracks and begins the new
+            yield from tracking.add(frame, propose_here)
+            yield from tracking.finish(keeps_last=False)
+        if tracking is None or starts_shot or position % RESTART_INTERVAL == 0:
+            tracking = _ShotTracking(sam, fill, preset, identities, starts_shot)
+        yield from tracking.add(frame, propose_here)
+    if tracking:
+        yield from tracking.finish()
+
+
+class _ShotTracking:
+    """Tracks the objects of one shot; with identities also its bystanders.
+
+    These have close-ups, votes and a budget of their own, so the main objects are the same with and without them.
+    """
+
+    def __init__(
+        self, sam: Sam2, fill: Fill, preset: QualityPreset, identities: Identities | None, starts_shot: bool
+    ) -> None:
+        self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
+        self._fill, self._identities, self._starts_shot = fill, identities, starts_shot
+        create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking)
+        main = ObjectGroup(create_tracker(), keep_main_object)
+        self._groups = [main, ObjectGroup(create_tracker(), in_front=main)] if identities else [main]
+        self._budgets = [_Budget(group, preset.key_interval) for group in self._groups]
+        self._max_distance = min(preset.key_interval, CALM_DISTANCE)  # from which on a key frame is needed
+        self._may_skip = preset.key_interval >= 2 * MAX_KEY_DISTANCE
+        self._keys = main.votes.keys
+        self._last: tuple[int, Propose | None] = -1, None  # position and proposer of the last frame
+        self._reached = 0  # last key frame that the objects have reached
+        self._chosen: int | None = None  # last key frame of the last choice
+
+    def add(self, frame: Frame, propose: Propose | None) -> Iterator[FrameMaps]:
+        """Take the next frame, with its proposer if it may be a key frame; yield those that have waited long enough."""
+        keys, position = self._keys, self._last[0] + 1
+        self._last = position, propose
+        self._frames.add(position, frame)
+        for budget in self._budgets:
+            budget.add_frame()
+        if not propose or self._is_carried(position):
+            return
+        if self._budgets[0].spend(is_needed=not keys or position - keys[-1] >= self._max_distance):
+            self._add_key()
+            while position - keys[0] >= TRACKING.look_ahead:
+                yield from self._finish_interval(is_end=False)
+
+    def finish(self, *, keeps_last: bool = True) -> Iterator[FrameMaps]:
+        """Yield the frames that still wait."""
+        position = self._last[0]
+        if position != self._keys[-1]:
+            self._add_key()
+        while len(self._keys) > 1:
+            yield from self._finish_interval(is_end=True)
+        if keeps_last:
+            self._update(is_end=True)
+            yield from self._draw([[position, position + 1] for _ in self._groups])
+
+    def _is_carried(self, position: int) -> bool:
+        """Whether the flow explains a calm frame so well by the last key frame that it need not be one itself."""
+        if not self._may_skip or position < TRACKING.look_ahead or position - self._keys[-1] != MAX_KEY_DISTANCE:
+            return False
+        changed = self._frames.link(position, self._keys[-1]).confidence < 0.5
+        return measure_thickness(changed) < TRACKING.max_gap_thickness
+
+    def _add_key(self) -> None:
+        position, propose = self._last
+        assert propose, "the last frame of a shot has a network input, and so has every anchor"
+        for group in self._groups:
+            group.votes.add_key(position, propose)
+
+    def _update(self, is_end: bool) -> None:
+        """Track the objects into the new key frames; choose again when half of the frames that wait are new."""
+        last = self._keys[-1]
+        for source, target in pairwise(self._keys):
+            for group in self._groups if target > self._reached else ():
+                group.advance(source, target)
+        self._reached = last
+        if self._chosen is None or last - self._chosen >= (1 if is_end else TRACKING.look_ahead // 2):
+            self._chosen = last
+            for group in self._groups:
+                group.choose(is_end)
+
+    def _finish_interval(self, is_end: bool) -> Iterator[FrameMaps]:
+        """Yield the frames before the second key frame, and forget them."""
+        self._update(is_end)
+        start, end = self._keys[:2]
+        pairs = zip(self._groups, self._budgets, strict=True)
+        yield from self._draw([g.tracker.add_key_frames(g.tracks, start, end, budget.spend) for g, budget in pairs])
+        self._frames.forget_before(end)
+        for group in self._groups:
+            group.forget_before(end)
+
+    def _draw(self, stops: Sequence[Sequence[int]]) -> Iterator[FrameMaps]:
+        """Yield the frames from one key frame to the next, without that, given the key frames of each group."""
+        pairs = list(zip(self._groups, stops, strict=True))
+        maps = zip(*(group.tracker.interpolate(group.tracks, keys, self._fill) for group, keys in pairs), strict=True)
+        owners = self._find_owners({track: keys for group, keys in pairs for track in group.tracks}, stops[0][0])
+        for position, (main, *bystanders) in enumerate(maps, stops[0][0]):
+            values = main_values = probability_to_uint8(main)
+            if any(others.any() for others in bystanders):
+                values = probability_to_uint8(main + bystanders[0])
+            starts_shot = self._starts_shot and position == 0
+            yield FrameMaps(self._frames.frame(position), values, main_values, None, next(owners), starts_shot)
+
+    def _find_owners(self, stops: Mapping[Track, Sequence[int]], start: int) -> Iterator[LabelMap | None]:
+        """Return `FrameMaps.owners` of the same frames, given the key frames of each object."""
+        if self._identities is None:
+            return repeat(None)
+        visible = [track for track, keys in stops.items() if track.logits.keys() & set(keys)]
+        ids = np.array(self._identities.assign(visible, stops.keys(), self._frames.image) or [0], np.uint8)
+        height, width = tracking_size(self._frames.frame(start))
+        if len(ids) == 1:
+            return repeat(np.full((height, width), ids[0]))
+        tracker = self._groups[0].tracker  # interpolating needs only its frames, which all groups share
+        maps = zip(*(tracker.interpolate([track], stops[track]) for track in visible), strict=True)
+        return (ids[np.argmax([resize_map(values, height, width) for values in frame], 0)] for frame in maps)

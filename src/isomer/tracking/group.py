@@ -1,0 +1,210 @@
+"""The choice of objects by votes: an object begins where they show something new, and ends without their support."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from itertools import pairwise
+
+import numpy as np
+
+from isomer.flow.own_motion import measure_motion_against_surroundings
+from isomer.masks import Mask, Probability
+from isomer.tracking.geometry import contact, coverage, subtract
+from isomer.tracking.outline import find_core, outline_objects
+from isomer.tracking.rules import RULES, TRACKING
+from isomer.tracking.tracks import KeyFrameTracker, Track
+from isomer.tracking.votes import Votes
+
+_ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
+_MIN_VOTES = 3  # that show a new object
+_MIN_PRESENCE = 0.6  # fraction of the votes since its first one that show a small new object
+_AT_REST = 0.0005  # motion in two frames, as a fraction of the diagonal, that is the noise of the flow
+_MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
+_PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
+_CLEAR = 0.7  # rank by area of the vote in which objects are outlined; the largest is often a mistake
+
+
+class ObjectGroup:
+    """Objects that are chosen by the same votes and tracked in the same close-ups: the main ones, or the bystanders.
+
+    Args:
+        tracker: Tracks the objects.
+        select: Returns the part of a proposer's map that is about this group.
+        in_front: The group whose objects are none of this one.
+
+    Attributes:
+        tracker: The same tracker.
+        tracks: The objects.
+        votes: The key frames that wait, and the proposer's maps.
+    """
+
+    def __init__(
+        self,
+        tracker: KeyFrameTracker,
+        select: Callable[[Probability], Probability] = lambda probability: probability,
+        in_front: ObjectGroup | None = None,
+    ) -> None:
+        self.tracks: list[Track] = []
+        self.votes = Votes(tracker.frames)
+        self.tracker, self._select, self._in_front = tracker, select, in_front
+        self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
+        self._is_chosen = False  # whether the shot has had an object
+        self._next_try = 0  # position of the last key frame from which on a small region may be tried
+
+    def advance(self, source: int, target: int) -> None:
+        """Track the objects into the next key frame. One that was gone returns only where the proposer shows it."""
+        self.tracker.advance(self.tracks, source, target)
+        for track in self.tracks:
+            has_returned = target in track.logits and source not in track.logits
+            if has_returned and coverage(self.votes[target] > 0.5, track.logits[target] > 0) < TRACKING.min_support:
+                track.forget(lambda position: position == target)
+
+    def choose(self, is_end: bool) -> None:
+        """End the objects that are gone or that the votes have left, and begin new ones in all key frames that wait.
+
+        Args:
+            is_end: Whether the last of these is the last of the shot.
+        """
+        if self.tracks:
+            self.votes.collect(2 * TRACKING.vote_interval)
+            if not is_end and self._agrees(self._read_votes()):
+                return
+        self.votes.collect(TRACKING.vote_interval)
+        shown = self._read_votes()
+        self.tracks = [track for track in self.tracks if self._stays(track, shown)]
+        for _ in range(_ROUNDS):
+            if len(self.tracks) >= TRACKING.max_objects or not self._begin_objects(is_end):
+                break
+        self._is_chosen |= bool(self.tracks)
+
+    def forget_before(self, position: int) -> None:
+        """Free what it has of earlier frames."""
+        self.tracker.forget_before(position)
+        self.votes.forget_before(position)
+        self._refused = {n: mask for n, mask in self._refused.items() if n >= position}
+        for track in self.tracks:
+            track.forget(lambda n: n < position)
+
+    def _read_votes(self) -> dict[int, Mask]:
+        return {position: self._select(self.votes[position]) > 0.5 for position in self.votes.positions}
+
+    def _unite(self, position: int) -> Mask:
+        """Return the pixels of this group's objects in a key frame, and of those in front."""
+        return self.tracker.unite(self.tracks + (self._in_front.tracks if self._in_front else []), position) > 0.5
+
+    def _agrees(self, shown: Mapping[int, Mask]) -> bool:
+        """Whether some votes support all objects and show nothing else."""
+        areas = ((subtract(mask, self._unite(n)), np.count_nonzero(mask)) for n, mask in shown.items())
+        is_new = (np.count_nonzero(find_core(free, area)) > TRACKING.min_area * area for free, area in areas)
+        return all(self._stays(track, shown) for track in self.tracks) and not any(is_new)
+
+    def _stays(self, track: Track, shown: Mapping[int, Mask]) -> bool:
+        """Whether an object goes on. Votes that show nothing at all leave it: somebody may just have come to rest."""
+        masks = _read_masks(track, shown)
+        if self._in_front and _is_covered(masks, {n: self._in_front._unite(n) for n in masks}):
+            return False
+        if not masks or not any(mask.any() for mask in shown.values()):
+            return bool(track.logits)
+        return _count_common(masks, shown) >= TRACKING.lost_support * _count_common(masks, masks)
+
+    def _begin_objects(self, is_end: bool) -> bool:
+        """Outline what the votes show and no object explains, and keep what they support; False if there is nothing."""
+        shown = self._read_votes()
+        drawn = {n: self._unite(n) for n in shown}
+        free = {n: subtract(shown[n], drawn[n] | self._refused.get(n, False)) for n in shown}
+        areas = [np.count_nonzero(drawn[n] | shown[n]) for n in shown]
+        total_area = sum(areas) / max(int(np.count_nonzero(areas)), 1)
+        cores = {n: find_core(free[n], total_area) for n in shown}
+        sizes = {n: np.count_nonzero(core) / max(total_area, 1) for n, core in cores.items()}
+        new = sorted((n for n in shown if sizes[n] > TRACKING.min_area), key=sizes.__getitem__)
+        if not new:
+            return False
+        is_large = sizes[new[-1]] > TRACKING.large_area
+        is_steady = len(new) >= _MIN_PRESENCE * sum(n >= min(new) for n in shown)
+        # What comes in at the end of a shot cannot have more votes; a small region there is rarely a main object.
+        is_last = is_end and is_steady and max(new) == max(shown) and (is_large or self._in_front is not None)
+        needed_votes = min(_MIN_VOTES, len(new) if is_last else len(shown))
+        if len(new) < needed_votes:
+            if is_large:  # somebody who hurries through needs the votes of more frames
+                self.votes.collect_beside(new[-1])
+            return len(self._read_votes()) > len(shown)
+        if not (is_large or (is_steady and self.votes.keys[-1] >= self._next_try)):
+            return False
+        if self._is_chosen:
+            self._next_try = self.votes.keys[-1] + TRACKING.retry_interval
+
+        position = new[int(_CLEAR * (len(new) - 1) + 0.5)]
+        is_kept = False
+        for track in self._track_new(position, drawn[position], total_area):
+            masks = _read_masks(track, shown)
+            added = _count_common(masks, {n: ~drawn[n] for n in masks})
+            needed = max(TRACKING.min_support * added, TRACKING.min_area * total_area / 2 * len(masks))
+            is_confirmed = len(masks) >= needed_votes and _count_common(masks, free) > needed
+            if is_confirmed and not self._is_scenery(masks, drawn):
+                self._add(track, position, masks)
+                is_kept = True
+        if not is_kept:
+            self._refused |= {n: self._refused.get(n, False) | cores[n] for n in shown}
+        return True
+
+    def _is_scenery(self, masks: Mapping[int, Mask], drawn: Mapping[int, Mask]) -> bool:
+        """Whether a late object moves with its surroundings: without a better one, the proposer takes a parked car."""
+        if not self._is_chosen or self._in_front:
+            return False
+        frames, keys, votes = self.tracker.frames, self.votes.keys, []
+        for position, mask in masks.items():
+            other = min(position + 2, keys[-1]) if position < keys[-1] else max(position - 2, keys[0])
+            if other != position:
+                own, around = measure_motion_against_surroundings(frames.link(position, other), mask)
+                is_carried = own < _AT_REST or (own < _PARALLAX * around and mask.mean() < TRACKING.near_area)
+                votes.append(is_carried and not contact(mask, drawn[position]))
+        return bool(2 * sum(votes) > len(votes))
+
+    def _add(self, track: Track, position: int, masks: Mapping[int, Mask]) -> None:
+        """Keep a new object. It replaces its own parts; if it is a part itself, its whole goes on with it."""
+        self.tracks = [other for other in self.tracks if not _is_covered(_read_masks(other, masks), masks)]
+        for whole in self.tracks:
+            others = _read_masks(whole, masks)
+            if len(others) == len(masks) and all(_is_attached(masks[n], others[n]) for n in masks):
+                whole.logits |= {
+                    n: np.logaddexp(whole.logits[n], track.logits[n]) for n in track.logits if n in whole.logits
+                }
+                around = self._unite(position) | (self._select(self.votes.average(position)) > 0.5)
+                whole.reference = self.tracker.begin(position, whole.logits[position], around).reference
+                whole.memories.clear()
+                return
+        self.tracks.append(track)
+
+    def _track_new(self, position: int, drawn: Mask, total_area: float) -> list[Track]:
+        """Outline new objects in one key frame, and track them into all others that wait, back and forth."""
+        tracker, keys = self.tracker, self.votes.keys
+        shown = self._select(self.votes.average(position)) > 0.5
+        free = subtract(shown, drawn | self._refused.get(position, False))
+        around = free if self._in_front else shown | drawn
+        outlines = outline_objects(tracker.close_up(position, around, is_finer=True), shown | drawn, free, total_area)
+        tracks = [tracker.begin(position, logits, around) for logits in outlines]
+        del tracks[TRACKING.max_objects - len(self.tracks) :]
+        for walk in keys[keys.index(position) :], keys[keys.index(position) :: -1]:
+            for source, target in pairwise(walk):
+                tracker.advance(tracks, source, target, tracker.unite(self.tracks, target) > 0.5, is_known=True)
+        return tracks
+
+
+def _read_masks(track: Track, positions: Iterable[int]) -> dict[int, Mask]:
+    """Return an object's masks by position, in those of some key frames in which it is visible."""
+    return {position: track.logits[position] > 0 for position in positions if position in track.logits}
+
+
+def _count_common(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> int:
+    """Return the number of pixels that two series of masks, by position, have in common."""
+    return sum(int(np.count_nonzero(mask & others[n])) for n, mask in masks.items() if n in others)
+
+
+def _is_covered(masks: Mapping[int, Mask], by: Mapping[int, Mask]) -> bool:
+    return _count_common(masks, by) > RULES.same_mask * _count_common(masks, masks)
+
+
+def _is_attached(part: Mask, whole: Mask) -> bool:
+    """Whether a mask is a small part that borders on another one."""
+    is_small = np.count_nonzero(part) < TRACKING.attached_area * np.count_nonzero(whole)
+    return bool(is_small) and contact(part, whole) > _MIN_CONTACT
