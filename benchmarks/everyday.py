@@ -26,7 +26,7 @@ from options import Flicker
 from isomer.cli.main import main as run_command
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
-from isomer.tracking.rules import RULES
+from isomer.tracking.rules import RULES, TRACKING
 
 Image = NDArray[np.uint8]
 Mask = NDArray[np.bool_]
@@ -107,11 +107,12 @@ def main() -> None:
     parser.add_argument("--clips", nargs="+", metavar="NAME", help="measure only these clips")
     parser.add_argument("--sheet", type=Path, help="image file for the contact sheet")
     parser.add_argument(
-        "--rule", action="append", default=[], metavar="NAME=VALUE", help="change a value of the choice"
+        "--rule", action="append", default=[], metavar="NAME=VALUE", help="change a value of the choice or of tracking"
     )
     arguments, options = parser.parse_known_args()
     for name, value in (rule.split("=") for rule in arguments.rule):
-        vars(RULES)[name] = type(getattr(RULES, name))(value)
+        rules = TRACKING if hasattr(TRACKING, name) else RULES
+        vars(rules)[name] = type(getattr(rules, name))(value)
     clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.stem in (arguments.clips or [clip.stem])]
     if not clips:
         parser.error(f"{arguments.folder}: no such clips; give a folder with NAME.mp4 and NAME/00000.png")

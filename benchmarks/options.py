@@ -28,9 +28,10 @@ from isomer.metrics import BoundaryAccuracy, RegionSimilarity, TemporalStability
 from isomer.segment import memory
 
 ROWS: dict[str, dict[str, Any]] = {
-    "default": {},
+    "default": {"tracking": None},
     "quality fast": {"quality": "fast"},
-    "quality best": {"quality": "best"},
+    "quality best": {"quality": "best", "tracking": None},
+    "tracking 0": {},  # as in all rows below, which change the stages of the networks' own maps
     "appearance 0": {"appearance": 0},
     "detail 0": {"detail": 0},
     "detail 320": {"detail": 320},
@@ -101,7 +102,7 @@ class Row:
         """Segment a sequence and add its scores."""
         j, f, t = RegionSimilarity(), BoundaryAccuracy(), TemporalStability()
         self._flicker.begin()
-        options = dict(self._options)
+        options = {"tracking": 0} | self._options
         memory.RULES = memory.MemoryRules(**options.pop("rules", {}))
         segmenter = Segmenter(self._model, ahead=0, **options)  # no stage runs while a frame is scored
         source = open_frames(folder)

@@ -215,7 +215,7 @@ def draw_failures(model: str) -> None:
         "a balloon on a rope": [_add_balloon(image, mask) for image, mask, *_ in renderings],
         "a small video on a slide": [_put_on_slide(image) for image, *_ in renderings],
     }
-    results = [list(Segmenter(model)(frames))[2] for frames in videos.values()]
+    results = [list(Segmenter(model, tracking=0)(frames))[2] for frames in videos.values()]
     cutouts = [np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64])) for result in results]
     _grid("failures.jpg", [[result.image for result in results], cutouts], list(videos))
 

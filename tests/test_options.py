@@ -162,7 +162,7 @@ def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command:
         if (command, name) == ("live", "objects"):
             text = text.replace("; reads the video twice", "")
         assert action.help.startswith((text, "write videos without", "remove these"))
-        assert action.default == option.default
+        assert action.default == ("fast" if (command, name) == ("live", "quality") else option.default)
     arguments = vars(parser.parse_args(required_arguments))
     assert {name: arguments[name] for name in actions} == {name: getattr(VideoOptions, name) for name in actions}
 

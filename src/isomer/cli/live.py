@@ -51,9 +51,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
     without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop", "commercial")
-    add_options(
-        parser, VideoOptions, without=without, texts={"objects": "track objects separately, each with its own ID"}
-    )
+    texts = {"objects": "track objects separately, each with its own ID"}
+    add_options(parser, VideoOptions, without=without, defaults={"quality": "fast"}, texts=texts)
 
 
 def run(arguments: argparse.Namespace) -> int:

@@ -75,7 +75,7 @@ def track_frames(
         propose: Estimates the objects from such an input.
         sam: The network that draws them.
         fill: Draws the frames between its key frames.
-        preset: Size of its close-ups, and largest distance of its key frames.
+        preset: Size of its close-ups, largest distance of its key frames, and smoothing.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
     """
@@ -105,7 +105,7 @@ class _ShotTracking:
     ) -> None:
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
         self._fill, self._identities, self._starts_shot = fill, identities, starts_shot
-        create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking)
+        create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking, preset.smoothing)
         main = ObjectGroup(create_tracker(), keep_main_object)
         self._groups = [main, ObjectGroup(create_tracker(), in_front=main)] if identities else [main]
         self._budgets = [_Budget(group, preset.key_interval) for group in self._groups]

@@ -94,7 +94,7 @@ class ObjectGroup:
 
     def _agrees(self, shown: Mapping[int, Mask]) -> bool:
         """Whether some votes support all objects and show nothing else."""
-        areas = ((subtract(mask, self._unite(n)), np.count_nonzero(mask)) for n, mask in shown.items())
+        areas = ((subtract(mask, self._unite(n)), int(np.count_nonzero(mask))) for n, mask in shown.items())
         is_new = (np.count_nonzero(find_core(free, area)) > TRACKING.min_area * area for free, area in areas)
         return all(self._stays(track, shown) for track in self.tracks) and not any(is_new)
 

@@ -63,8 +63,6 @@ class TrackingRules:
     retry_interval: int = 96
     # area, as a fraction of the frame, from which on a thing at rest that the camera turns to is a new object
     near_area: float = 0.08
-    # weight of an object's last logits in its next ones, where the picture is the same
-    inertia: float = 0.5
     # number of main objects, and of bystanders, at one time
     max_objects: int = 6
     # disagreement of two key frames from which on the frame in their middle becomes one: the diameter of a disk as a

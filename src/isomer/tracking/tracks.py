@@ -62,10 +62,12 @@ class KeyFrameTracker:
         sam: The network.
         frames: The frames.
         side: Side in pixels of the close-ups that the network reads.
+        smoothing: Weight of an object's last logits in its next ones, where the picture is the same.
     """
 
-    def __init__(self, sam: Sam2, frames: FrameWindow, side: int = SIDE) -> None:
+    def __init__(self, sam: Sam2, frames: FrameWindow, side: int = SIDE, smoothing: float = 1.0) -> None:
         self.frames, self._sam, self._side = frames, sam, side
+        self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp] = OrderedDict()
 
     def close_up(self, position: int, around: Mask, *, is_finer: bool = False) -> CloseUp:
@@ -121,7 +123,7 @@ class KeyFrameTracker:
         if not found.any() or close_up.cuts_off(found):
             wider = self.close_up(target, area | found if found.any() else nothing)
             close_up, proposals = wider, proposals if wider is close_up else find(wider)
-        inertia = np.float32(TRACKING.inertia) * resize_map(confidence, *nothing.shape)
+        inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
             if proposal and (proposal.logits > 0).any():
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
