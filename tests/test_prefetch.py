@@ -12,12 +12,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from isomer.errors import ArgumentError
-from isomer.prefetch import prefetch
+from isomer.prefetch import check_stop, prefetch
 
 UNCLOSED = """
 import time
 from isomer.errors import ArgumentError
-from isomer.prefetch import prefetch
+from isomer.prefetch import check_stop, prefetch
 
 def numbers():
     try:
@@ -152,3 +152,23 @@ def test_failure_to_start_a_thread_is_reported(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(threading.Thread, "start", refuse)
     with pytest.raises(ArgumentError, match="ahead=2: cannot start more threads"):
         list(prefetch(range(3)))
+
+
+def test_closing_a_pipeline_interrupts_a_long_item_of_an_earlier_stage():
+    is_working, turns = threading.Event(), []
+
+    def work():
+        yield "first"
+        is_working.set()
+        for turn in range(3000):
+            check_stop()
+            turns.append(turn)
+            time.sleep(0.01)
+        yield "second"
+
+    stream = prefetch(prefetch(work()))
+    assert next(stream) == "first"
+    is_working.wait()
+    stream.close()
+    assert len(turns) < 3000
+    check_stop()  # other threads go on

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import atexit
 from collections.abc import Generator, Iterable, Iterator
-from concurrent.futures import Executor, ThreadPoolExecutor
+from concurrent.futures import CancelledError, Executor, ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from queue import SimpleQueue
-from threading import Event, Semaphore, Thread
+from threading import Event, Semaphore, Thread, local
 from typing import TypeVar
 
 from isomer.errors import ArgumentError
@@ -18,6 +18,19 @@ _EXIT_SECONDS = 5
 """How long the end of the interpreter waits for the item in progress."""
 _START_SECONDS = 1
 """How long the end of a stream waits for its thread to start."""
+
+
+class _StageState(local):
+    stops: tuple[Event, ...] = ()  # of the stage of this thread, and of those that wait for it
+
+
+_state = _StageState()
+
+
+def check_stop() -> None:
+    """Raise CancelledError in a stage whose items nobody waits for; for stages that take seconds for one item."""
+    if any(stop.is_set() for stop in _state.stops):
+        raise CancelledError
 
 
 class Stages(ExitStack):
@@ -59,8 +72,10 @@ def prefetch(items: Iterable[T], ahead: int = 2) -> Generator[T, None, None]:
     results: SimpleQueue[tuple[T] | BaseException | None] = SimpleQueue()  # an item, an error, or None at the end
     free_places = Semaphore(ahead)
     started, stopped = Event(), Event()
+    stops = (*_state.stops, stopped)
 
     def work() -> None:
+        _state.stops = stops
         started.set()
         iterator = iter(items)
         try:

@@ -15,8 +15,6 @@ from isomer.options import VideoOptions
 from isomer.output_settings import resume_options
 from isomer.segment.tracked_frames import MAX_DELAY
 
-GREEN = (30, 190, 50)
-
 
 class ErringBackend(ColorBackend):
     """Changes its maps with a function of their number and the map."""
@@ -200,3 +198,21 @@ def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path
 def test_a_run_that_began_without_tracking_goes_on_without_it(stored, side, tmp_path):
     settings = {"model": "isomer_efficientnet_lite0", "passes": 1, "detail": 256, "appearance": 256} | stored
     assert resume_options(VideoOptions(), settings, tmp_path, BATCH_MANIFEST).preset_values.tracking == side
+
+
+@pytest.mark.parametrize("length", [6, 40])
+def test_black_frames_get_no_vote_and_no_object(color_sam, length):
+    def take_flat_frames(_, values):
+        values += not values.any()
+
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 14)
+    black = [np.zeros_like(images[0])] * length
+    frames = list(create_segmenter(ErringBackend(take_flat_frames))(black + images + black))
+    assert worst(frames[length:-length], truths, 1) > 0.85
+    assert not any(frame.mask().any() for frame in frames[:length] + frames[-length:])
+
+
+def test_a_selected_id_is_the_same_object_with_a_crop(color_sam):
+    boxes = [MovingBox(RED, (70, 90), lambda n: (60 + n, 50)), MovingBox(BLUE, (60, 80), lambda n: (130 + n, 60))]
+    images, truths = render(boxes, 8)
+    assert worst(create_segmenter(crop="40,30,200,140", keep=[2])(images), truths, 2) > 0.85

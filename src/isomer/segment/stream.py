@@ -226,7 +226,8 @@ class Stream:
     ) -> Iterator[FrameMaps]:
         memory = Memory(self._compute_appearance, self._preset.key_interval, executor)
 
-        def propose(inputs: NetworkInput) -> Probability:
+        def propose(prepared: PreparedFrame, earlier: Frame) -> Probability:
+            inputs = prepared.network_input or self._inputs.create_input(prepared.frame, earlier)
             return memory.update(inputs, lambda: self._runner.predict([inputs])[0], backward=None, frames=0)
 
         frames, fill = timed_items("cuts", iter(frames)), partial(interpolate_with_detail, self._refiner)

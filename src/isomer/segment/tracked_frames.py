@@ -12,6 +12,7 @@ from itertools import pairwise, repeat
 import numpy as np
 
 from isomer.flow import ANCHOR_INTERVAL
+from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.key_frames import CALM_DISTANCE, MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
@@ -22,7 +23,7 @@ from isomer.objects.video_objects import tracking_size
 from isomer.options import QualityPreset
 from isomer.segment.key_frames import FrameMaps
 from isomer.segment.main_object import keep_main_object
-from isomer.segment.network_input import NetworkInput, PreparedFrame
+from isomer.segment.network_input import PreparedFrame
 from isomer.spool import probability_to_uint8
 from isomer.tracking.geometry import measure_thickness
 from isomer.tracking.group import ObjectGroup
@@ -60,7 +61,7 @@ class _Budget:
 
 def track_frames(
     frames: Iterable[PreparedFrame],
-    propose: Callable[[NetworkInput], Probability],
+    propose: Callable[[PreparedFrame, Frame], Probability],
     sam: Sam2,
     fill: Fill,
     preset: QualityPreset,
@@ -71,25 +72,35 @@ def track_frames(
     """Yield the maps of all frames, without flow.
 
     Args:
-        frames: Frames of the video; those with a network input may become key frames.
-        propose: Estimates the objects from such an input.
+        frames: Frames of the video; the tracker selects among their key frames.
+        propose: Estimates the objects of a frame, given the frame before or the same one.
         sam: The network that draws them.
         fill: Draws the frames between its key frames.
         preset: Size of its close-ups, largest distance of its key frames, and smoothing.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
     """
-    identities, tracking = Identities() if has_objects else None, None
-    for position, (frame, _, starts_shot, network_input) in enumerate(frames, first_position):
-        propose_here = cache(partial(propose, network_input)) if network_input else None
-        if tracking and starts_shot:
+    identities = Identities() if has_objects else None
+    tracking, earlier = None, None
+    for position, prepared in enumerate(frames, first_position):
+        frame, is_key, starts_shot, _ = prepared
+        # The network takes most of a blank frame for an object, and what follows a fade may be another scene.
+        is_empty = is_blank(frame.decoded)
+        propose_here = cache(partial(propose, prepared, earlier if tracking and earlier and not starts_shot else frame))
+        if tracking and (starts_shot or is_empty):
             yield from tracking.finish()
-        elif tracking and position % RESTART_INTERVAL == 0:  # this key frame ends the old tracks and begins the new
-            yield from tracking.add(frame, propose_here)
+            tracking = None
+        elif tracking and position % RESTART_INTERVAL == 0:  # this frame ends the old tracks and begins the new
+            yield from tracking.add(frame, propose_here, is_key)
             yield from tracking.finish(keeps_last=False)
-        if tracking is None or starts_shot or position % RESTART_INTERVAL == 0:
-            tracking = _ShotTracking(sam, fill, preset, identities, starts_shot)
-        yield from tracking.add(frame, propose_here)
+            tracking = None
+        if is_empty:
+            empty = np.zeros(tracking_size(frame), np.uint8)
+            yield FrameMaps(frame, empty, empty, None, empty if has_objects else None, starts_shot)
+        else:
+            tracking = tracking or _ShotTracking(sam, fill, preset, identities, starts_shot)
+            yield from tracking.add(frame, propose_here, is_key)
+        earlier = frame
     if tracking:
         yield from tracking.finish()
 
@@ -116,14 +127,14 @@ class _ShotTracking:
         self._reached = 0  # last key frame that the objects have reached
         self._chosen: int | None = None  # last key frame of the last choice
 
-    def add(self, frame: Frame, propose: Propose | None) -> Iterator[FrameMaps]:
-        """Take the next frame, with its proposer if it may be a key frame; yield those that have waited long enough."""
+    def add(self, frame: Frame, propose: Propose, may_be_key: bool) -> Iterator[FrameMaps]:
+        """Take the next frame with its proposer; yield the frames that have waited long enough."""
         keys, position = self._keys, self._last[0] + 1
         self._last = position, propose
         self._frames.add(position, frame)
         for budget in self._budgets:
             budget.add_frame()
-        if not propose or self._is_carried(position):
+        if keys and (not may_be_key or self._is_carried(position)):
             return
         if self._budgets[0].spend(is_needed=not keys or position - keys[-1] >= self._max_distance):
             self._add_key()
@@ -150,7 +161,7 @@ class _ShotTracking:
 
     def _add_key(self) -> None:
         position, propose = self._last
-        assert propose, "the last frame of a shot has a network input, and so has every anchor"
+        assert propose
         for group in self._groups:
             group.votes.add_key(position, propose)
 

@@ -18,6 +18,7 @@ from isomer.flow.interpolation import interpolate_object
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits, Mask, Probability, to_probability
 from isomer.networks.sam2 import SIDE, SIDE_STEP, Memory, Proposal, Sam2
+from isomer.prefetch import check_stop
 from isomer.tracking.close_up import CloseUp, place_window
 from isomer.tracking.geometry import coverage, measure_thickness
 from isomer.tracking.prompt import Box
@@ -106,6 +107,7 @@ class KeyFrameTracker:
             around: Where they may be, beside where they were and where the flow takes them.
             is_known: Whether other objects have reached the frame, whose close-up may serve again.
         """
+        check_stop()
         if not tracks or is_blank(self.frames.frame(target).decoded):
             return
         (flow, confidence, _), nothing = self.frames.link(target, source), np.zeros(self.frames.map_shape(target), bool)

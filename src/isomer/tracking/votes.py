@@ -10,6 +10,7 @@ import numpy as np
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Probability
+from isomer.prefetch import check_stop
 from isomer.tracking.rules import TRACKING
 
 Propose = Callable[[], Probability]
@@ -80,6 +81,7 @@ class Votes:
 
     def _vote(self, position: int) -> None:
         if position not in self._maps:
+            check_stop()
             self._maps[position] = resize_map(self._proposers[position](), *self._frames.map_shape(position))
 
     def _carry(self, source: int, target: int) -> tuple[Probability, Probability]:
