@@ -118,7 +118,7 @@ def _run_and_judge(
 
 
 def _random_file(folder: Path, random: np.random.Generator) -> Path:
-    files = sorted(folder.iterdir())
+    files = sorted(filter(Path.is_file, folder.iterdir()))
     return files[random.integers(len(files))]
 
 

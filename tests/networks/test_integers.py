@@ -62,9 +62,11 @@ def test_transposed_weights_become_convolutions_too() -> None:
     inputs = [features.coarse.astype(np.float32), cells[None], pointer[None], np.zeros(1, np.int64)]
     converted = to_convolutions(core().read_model(path))
     assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 6 * 4
+    models = to_float(core().read_model(path)), converted
+    for model in models:  # as `load_network` does; with variable sides, OpenVINO 2025.0 computes wrong values
+        model.reshape({number: list(values.shape) for number, values in enumerate(inputs)})
     expected, actual = (
-        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0]
-        for model in (to_float(core().read_model(path)), converted)
+        core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0] for model in models
     )
     assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99
 

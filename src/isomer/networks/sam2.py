@@ -74,6 +74,7 @@ class Sam2:
     """The network, without any state of a video."""
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
+        # These are compiled for each side: it is faster, and OpenVINO 2025.0 computes wrong values otherwise.
         self._encode, self._memorize, self._attend = (
             load_network("sam2", runtime, part) for part in ("encoder", "memory_encoder", "memory_attention")
         )
