@@ -108,7 +108,7 @@ def job_arguments(job: Job, paths: dict[str, object]) -> list[str]:
 def measure_job(job: Job, paths: dict[str, object], pairs: int) -> str:
     """Return the cells of a job's row; `paths` fills in the commands."""
     if not job.peer:
-        command = [*ISOMER, "live", str(paths["video"]), "--overwrite"]
+        command = [*ISOMER, "live", str(paths["video"]), "--overwrite", "--quality", job.quality]
         command += [word.format(**paths) for word in job.arguments.split()]
         return subprocess.run(command, check=True, capture_output=True, text=True).stdout.partition("; wrote")[0]
     peer = "transcode" if job.peer == "MediaPipe" and not paths["mediapipe"] else job.peer
