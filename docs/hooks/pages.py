@@ -24,7 +24,7 @@ _QUALITIES = "<!-- qualities -->"
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     """Add the page of figures to the site, with the table of the README."""
     figures = (_ROOT / "benchmarks" / "README.md").read_text(encoding="utf-8")
-    table = re.search(r"^\| \| everyday J.*?^$", (_ROOT / "README.md").read_text("utf-8"), re.MULTILINE | re.DOTALL)
+    table = re.search(r"^\| \| J \| flawed.*?^$", (_ROOT / "README.md").read_text("utf-8"), re.MULTILINE | re.DOTALL)
     assert table, "the README has no table of the qualities"
     figures = figures.replace(_QUALITIES, table[0])
     files.append(File.generated(config, "benchmarks.md", content=figures.replace("](../docs/", "](")))
