@@ -155,6 +155,8 @@ def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command:
     visible = [action for action in parser._actions if action.help != argparse.SUPPRESS]
     actions = {action.dest: action for action in visible if action.dest in get_options(VideoOptions)}
     assert set(actions) == set(get_options(VideoOptions)) - excluded
+    defaults = {name: getattr(VideoOptions, name) for name in actions}
+    defaults |= {"quality": "fast"} if command == "live" else {}
     for name, action in actions.items():
         option = get_options(VideoOptions)[name]
         assert action.option_strings == ["--no-audio" if name == "audio" else option_flag(name)]
@@ -162,9 +164,9 @@ def test_options_have_the_same_names_defaults_and_texts_in_all_commands(command:
         if (command, name) == ("live", "objects"):
             text = text.replace("; reads the video twice", "")
         assert action.help.startswith((text, "write videos without", "remove these"))
-        assert action.default == ("fast" if (command, name) == ("live", "quality") else option.default)
+        assert action.default == defaults[name]
     arguments = vars(parser.parse_args(required_arguments))
-    assert {name: arguments[name] for name in actions} == {name: getattr(VideoOptions, name) for name in actions}
+    assert {name: arguments[name] for name in actions} == defaults
 
 
 @pytest.mark.filterwarnings("ignore:BatchOptions by position")
