@@ -13,9 +13,9 @@ from isomer.networks.sam2 import MASK_SIDE, SIDE, Features, Memory, PointKind, P
 
 
 class ColorSam:
-    """A thing is a red, green or blue region, or else a disk around a point; in other frames it has the same color.
+    """A thing is a region of one strong color, or else a disk around a point; in other frames it has the same color.
 
-    Features are the color of each cell, 1 to 3 or 0 for gray; after `attend` their `coarse` is the object's mask.
+    Features are the color of each cell, 1 to 6 or 0 for gray; after `attend` their `coarse` is the object's mask.
     """
 
     def __init__(self) -> None:
@@ -24,7 +24,8 @@ class ColorSam:
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         self.encoded += 1
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
-        colors = np.where(np.ptp(small, axis=2) > 70, small.argmax(axis=2) + 1, 0)
+        is_high = small > small.max(axis=2, keepdims=True) - np.ptp(small, axis=2, keepdims=True) / 2
+        colors = np.where(np.ptp(small, axis=2) > 70, is_high @ (1, 2, 4), 0)
         return Features(colors, colors, colors < 0)
 
     def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:

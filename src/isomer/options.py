@@ -87,7 +87,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, appearance=224, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(key_interval=4, passes=3, tracking=672),
+    "best": QualityPreset(key_interval=6, passes=3, tracking=672),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""
 
@@ -101,7 +101,6 @@ _OPTIONS_WITH_WEIGHTS = {
     "detail": (0, "the weights detail"),
     "appearance": (0, "the weights appearance"),
     "passes": (1, "a main network"),
-    "tracking": (0, "a main network"),
 }
 """Options that load weights which are not for commercial use, each with its value that loads none."""
 
@@ -369,9 +368,11 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
 
     @property
     def preset_values(self) -> QualityPreset:
-        """Values of the preset options; with `commercial`, those that need no other weights."""
+        """Values of the preset options; the detector's things need the tracker, and `commercial` no other weights."""
         values = super().preset_values
-        return replace(values, passes=1, detail=0, appearance=0, tracking=0) if self.commercial else values
+        if self.uses_detector:
+            values = replace(values, tracking=values.tracking or QualityPreset.tracking)
+        return replace(values, passes=1, detail=0, appearance=0) if self.commercial else values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
         """Return the values of the options that another group has too; with `commercial` there is no model."""

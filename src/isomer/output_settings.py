@@ -28,6 +28,7 @@ _LATER_OPTIONS = ("invert", "behind", "outline")  # without which all outputs we
 _EARLIER_KEY_INTERVAL = 6  # of all qualities but `best`
 _EARLIER_BEST: list[dict[str, object]] = [
     {"size": 512},
+    {"key_interval": 4},
     {"key_interval": 3},
     {"key_interval": 2},
     {"views": 2, "passes": 2, "precision": "float"},

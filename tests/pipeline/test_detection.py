@@ -8,12 +8,11 @@ from xml.etree import ElementTree
 import cv2
 import numpy as np
 import pytest
-from drawn_objects import BLUE, RED, MovingBox, render_boxes
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter, segment_video
 from isomer.cli.main import main
 from isomer.errors import ArgumentError, ArgumentWarning, InputError
-from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, write_image
 from isomer.networks.detector import Detection, Detector, load_detector
@@ -21,12 +20,12 @@ from isomer.networks.sam2 import load_sam2
 from isomer.options import VideoOptions
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
-from isomer.tracking.geometry import box_around, draw_box
-from isomer.tracking.tracker import TrackedFrame, Tracker
+from isomer.tracking.geometry import box_around
 from isomer.weights import NETWORKS, NetworkSpec
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
-NAMES = {RED: "person", BLUE: "dog", GREEN: "chair", YELLOW: "person"}
+MAGENTA = 200, 30, 200
+NAMES = {MAGENTA: "bicycle", RED: "person", BLUE: "dog", GREEN: "chair", YELLOW: "person"}
 BOXES = [
     MovingBox(RED, (80, 120), lambda n: (80 + 2 * n, 30)),
     MovingBox(BLUE, (70, 70), lambda n: (185 - 2 * n, 70)),
@@ -42,22 +41,6 @@ def find_colors(image):
     return {color: mask for color, mask in masks.items() if mask.any()}
 
 
-class ColorTracker(Tracker):
-    """Tracks the color that a prompt shows."""
-
-    def segment(self, prompt):
-        masks = find_colors(self.shot.image(prompt.position)).values()
-        mask = max(masks, key=lambda mask: iou(mask, draw_box(prompt.box, mask.shape)))
-        return np.where(mask, 10, -10).astype(np.float32)
-
-    def track(self, prompts, *_, **__):
-        masks = find_colors(self.shot.image(prompts[0].position))
-        rough = self.segment(prompts[0]) if prompts[0].box else prompts[0].rough
-        color = max(masks, key=lambda color: iou(masks[color], resize_map(rough, *masks[color].shape) > 0.5))
-        for position in self.shot.positions:
-            yield TrackedFrame(position, find_colors(self.shot.image(position))[color].astype(np.float32))
-
-
 @pytest.fixture(autouse=True)
 def detector(monkeypatch):
     def detect(_, image):
@@ -67,11 +50,6 @@ def detector(monkeypatch):
     monkeypatch.setattr(Detector, "__call__", detect)
     yield
     load_detector.cache_clear()
-
-
-@pytest.fixture
-def tracker(monkeypatch, color_sam):
-    monkeypatch.setattr("isomer.pipeline.choosing.Tracker", ColorTracker)
 
 
 @pytest.fixture(autouse=True)
@@ -96,24 +74,24 @@ def worst(folder, *ids):
         ("--commercial", [PERSON, DOG]),
         ("--commercial --crop 170,40,90,130", [DOG]),
         ("--commercial --keep 2", [DOG]),
-        ("--keep People --detail 0", [PERSON, BYSTANDER]),
-        ("--keep dogs --drop person --detail 0", [DOG]),
-        ("--drop dog --detail 0", [PERSON, BYSTANDER]),
-        ("--keep chair 2 --detail 0", [CHAIR, DOG]),
+        ("--keep People", [PERSON, BYSTANDER]),
+        ("--keep dogs --drop person", [DOG]),
+        ("--drop dog", [PERSON, CHAIR, BYSTANDER]),
+        ("--keep chair 2", [CHAIR, DOG]),
     ],
 )
-def test_outputs_show_the_main_things_or_the_named_ones(tracker, options, ids):
+def test_outputs_show_the_main_things_or_the_named_ones(color_network, options, ids):
     assert run(f"segment clip --format masks -o out {options}") == 0
     assert worst("out", *ids) > 0.93
 
 
-def test_a_name_that_the_video_lacks_gets_those_that_it_has(tracker, capsys):
+def test_a_name_that_the_video_lacks_gets_those_that_it_has(color_network, capsys):
     assert run("segment clip --keep cat --format masks -o out") == 2
     assert "--keep cat: no cat found; use person, dog, chair or a point" in capsys.readouterr().err
     assert not Path("out").exists()
 
 
-def test_objects_are_listed_with_names_and_a_project_gives_the_masks_of_the_command(tracker, capsys):
+def test_objects_are_listed_with_names_and_a_project_gives_the_masks_of_the_command(color_network, capsys):
     assert main(["objects", "clip", "--commercial", "-o", "clip.isomer.json"]) == 0
     output = capsys.readouterr()
     assert [line.split()[:2] for line in output.out.splitlines()[1:]] == [
@@ -129,20 +107,20 @@ def test_objects_are_listed_with_names_and_a_project_gives_the_masks_of_the_comm
         assert Path("stored", name).read_bytes() == Path("direct", name).read_bytes()
 
 
-def test_annotations_have_the_categories_of_coco(tracker):
-    outputs = segment_video("clip", "out", formats=["coco", "youtube-vis", "cvat"], names=True, detail=0).outputs
+def test_annotations_have_the_categories_of_coco(color_network):
+    outputs = segment_video("clip", "out", formats=["coco", "youtube-vis", "cvat"], names=True).outputs
     for path, key in zip(outputs[:2], ("track_id", "id"), strict=True):
         document = json.loads(path.read_text())
-        assert {entry["id"]: entry["name"] for entry in document["categories"]} == {1: "person", 18: "dog"}
-        assert {entry[key]: entry["category_id"] for entry in document["annotations"]} == {1: 1, 2: 18, 3: 1}
+        assert {entry["id"]: entry["name"] for entry in document["categories"]} == {1: "person", 18: "dog", 62: "chair"}
+        assert {entry[key]: entry["category_id"] for entry in document["annotations"]} == {1: 1, 2: 18, 3: 62, 4: 1}
     root = ElementTree.parse(outputs[2])
-    assert [track.get("label") for track in root.iter("track")] == ["person", "dog", "person"]
-    assert [label.findtext("name") for label in root.iter("label")] == ["person", "dog"]
-    (path,) = segment_video("clip", "dog.json", formats=["coco"], keep=["dog"], detail=0).outputs
+    assert [track.get("label") for track in root.iter("track")] == ["person", "dog", "chair", "person"]
+    assert [label.findtext("name") for label in root.iter("label")] == ["person", "dog", "chair"]
+    (path,) = segment_video("clip", "dog.json", formats=["coco"], keep=["dog"]).outputs
     assert [entry["name"] for entry in json.loads(path.read_text())["categories"]] == ["dog"]
 
 
-def test_a_batch_resumes_only_under_the_same_terms(tracker, capsys):
+def test_a_batch_resumes_only_under_the_same_terms(color_network, capsys):
     for _ in range(2):
         assert run("batch clip -o out --commercial --format masks") == 0
     assert worst(next(Path("out").glob("*_masks")), PERSON, DOG) > 0.93
@@ -154,9 +132,7 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     opened, locate = set(), NetworkSpec.locate
     monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
     load_sam2.cache_clear()
-    with monkeypatch.context() as patch:
-        patch.setattr("isomer.pipeline.choosing.Tracker", ColorTracker)
-        assert run("objects clip --commercial --quality best --end 1 -o clip.isomer.json") == 0
+    assert run("objects clip --commercial --end 1 -o clip.isomer.json") == 0
     assert run("correct clip.isomer.json --add 0.1,0.75@0") == 0
     assert run("segment clip.isomer.json --objects --format masks coco -o out") == 0
     assert "sam2" in opened
@@ -179,35 +155,82 @@ def test_options_that_need_other_weights_are_refused_by_name(option, capsys):
     assert f"{option}: needs " in capsys.readouterr().err
 
 
-def test_options_of_the_main_network_get_a_warning(tracker):
+def test_options_of_the_main_network_get_a_warning(color_network):
     with pytest.warns(ArgumentWarning, match="size: has no effect"):
         segment_video("clip", "out", formats=["masks"], commercial=True, size=128)
 
 
 def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network, monkeypatch):
     monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
-    assert run("objects clip --size 64 --detail 0 -o clip.isomer.json") == 0
+    assert run("objects clip --size 64 -o clip.isomer.json") == 0
     with pytest.raises(ArgumentError, match="commercial: the project was made without it"):
         segment_video("clip.isomer.json", commercial=True)
     with pytest.raises(ArgumentError, match="keep: the project has no names"):
         segment_video("clip.isomer.json", keep=["dog"])
 
 
-@pytest.mark.parametrize(
-    ("options", "ids"), [({"commercial": True}, [PERSON, DOG]), ({"keep": ["dog"], "detail": 0}, [DOG])]
-)
-def test_frames_in_memory_and_datasets_get_names_and_commercial_use(tracker, options, ids):
+@pytest.mark.parametrize(("options", "ids"), [({"commercial": True}, [PERSON, DOG]), ({"keep": ["dog"]}, [DOG])])
+def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_network, options, ids):
     frames = Segmenter(**options)([frame.image for frame in FRAMES])
     assert min(iou(frame.mask(), np.isin(truth, ids)) for frame, truth in zip(frames, TRUTH, strict=True)) > 0.93
     Path("dataset").mkdir()
     Path("clip").rename("dataset/clip")
-    assert run(f"predict dataset -o maps {'--keep dog --detail 0' if 'keep' in options else '--commercial'}") == 0
+    assert run(f"predict dataset -o maps {'--keep dog' if 'keep' in options else '--commercial'}") == 0
     assert worst("maps/clip", *ids) > 0.93
 
 
-def test_fast_commercial_use_runs_the_detector_less(tracker, monkeypatch):
+def test_fast_commercial_use_runs_the_detector_less(color_network, monkeypatch):
     calls, detect = [], Detector.__call__
     monkeypatch.setattr(Detector, "__call__", lambda *arguments: calls.append(quality) or detect(*arguments))
     for quality in "fast", "default":
         assert run(f"segment clip --commercial --quality {quality} --format masks -o {quality}") == 0
     assert (calls.count("fast"), calls.count("default")) == (1, 3)
+
+
+def segment_boxes(boxes, length, **options):
+    frames, truths = zip(*render_boxes(boxes, length), strict=True)
+    return list(Segmenter(edges="map", **options)([frame.image for frame in frames])), truths
+
+
+def test_a_named_thing_is_traced_back_to_where_it_comes_in_and_keeps_one_id(color_network):
+    dog = MovingBox(BLUE, (60, 50), lambda n: (max(320 - 4 * (n - 30), 150), 100))
+    frames, truths = segment_boxes([MovingBox(RED, (60, 120), lambda n: (20 + n // 2, 30)), dog], 130, names=True)
+    for frame, truth in zip(frames, truths, strict=True):
+        assert np.count_nonzero((frame.labels == 2) ^ (truth == 2)) < 700, frame.index
+    assert frames[-1].names == {1: "person", 2: "dog"}
+
+
+def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, color_sam, monkeypatch):
+    monkeypatch.setattr(ColorBackend, "start", lambda *_: pytest.fail("the main network runs"))
+    people = [MovingBox(RED, (50, 120), lambda n: (20 + n, 30)), MovingBox(YELLOW, (50, 120), lambda n: (200, 30 + n))]
+    segment_boxes(people[:1], 36, keep=["person"])
+    one, color_sam.encoded = color_sam.encoded, 0
+    frames, truths = segment_boxes(people, 36, keep=["person"])
+    assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.85
+    assert color_sam.encoded <= one + 3  # their first outlines have close-ups of their own
+
+
+def test_a_blank_frame_does_not_end_a_named_thing(color_network):
+    frames, truths = zip(*render_boxes([MovingBox(BLUE, (70, 70), lambda n: (40 + n, 60))], 30), strict=True)
+    images = [frame.image * np.uint8(frame.index != 27) for frame in frames]
+    *_, last = Segmenter(keep=["dog"])(images)
+    assert iou(last.mask(), truths[-1] > 0) > 0.9
+
+
+@pytest.mark.parametrize(("quality", "ids"), [("default", [2]), ("best", [1, 2])])
+def test_best_adds_the_bicycle_that_the_network_misses(color_network, monkeypatch, quality, ids):
+    start = ColorBackend.start
+    monkeypatch.setattr(ColorBackend, "start", lambda self, x, flows: start(self, x * (x[..., 2:] < 150), flows))
+    rider = [MovingBox(MAGENTA, (90, 30), lambda n: (80 + n, 130)), MovingBox(RED, (60, 110), lambda n: (95 + n, 30))]
+    frames, truths = segment_boxes(rider, 3, quality=quality)
+    assert iou(frames[1].mask(), np.isin(truths[1], ids)) > 0.9
+
+
+def test_best_goes_on_without_a_detector_and_says_so(color_network, monkeypatch, caplog):
+    def fail(*_):
+        raise InputError("cannot be downloaded")
+
+    monkeypatch.setattr(Detector, "__init__", fail)
+    assert main(["segment", "clip", "--quality", "best", "--format", "masks", "-o", "out"]) == 0
+    assert "without the detector" in caplog.text
+    assert worst("out", PERSON, DOG, CHAIR, BYSTANDER) > 0.9

@@ -10,6 +10,7 @@ from safetensors.torch import load_file
 from isomer.networks.edges import TILE
 from isomer.recipes.edges.hair import add_hair
 from isomer.recipes.edges.network import EdgeNetwork
+from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
 from isomer.recipes.edges.scenes import SIDE, SceneMaker
 from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
 from isomer.runtime import Runtime
@@ -46,10 +47,18 @@ def test_hair_adds_soft_pixels_around_an_object_and_may_have_gaps_near_its_outli
 
 
 @pytest.mark.slow
+def test_the_tracker_maps_a_scene_and_the_frame_before(scene):
+    (image, mask), flow = scene.render(0), np.full((128, 256, 2), (5, 0), np.float32)
+    before, now = map_by_tracker(np.random.default_rng(0), [image] * 3, mask > 0, flow)
+    assert ((now > 0.5) ^ (mask > 0)).sum() < 0.2 * (mask > 0).sum()
+    np.testing.assert_allclose(before[:, 5:], now[:, :-5], atol=1e-5)
+
+
+@pytest.mark.slow
 def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
     monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
-    pool = ScenePool(SceneMaker([scene.render(0)], []), tmp_path / "scenes")
+    pool = ScenePool(SceneMaker([scene.render(0)], [], map_by_stream), tmp_path / "scenes")
     torch.manual_seed(0)
     untrained = EdgeNetwork().eval()
     for steps in (30, 60):

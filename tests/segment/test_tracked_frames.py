@@ -102,7 +102,7 @@ def test_a_small_object_is_kept_in_all_frames_or_in_none(color_sam, blinks):
 
 def test_somebody_who_walks_in_leaves_and_returns_is_there_from_the_start_and_keeps_the_id(color_sam):
     def walk(n):
-        return (320 - 4 * min(n - 60, 110 - n), 60) if 60 < n < 110 else (320 - 4 * (n - 200), 60) if n > 200 else None
+        return (320 - 4 * min(n - 60, 110 - n, 22), 60) if 60 < n < 110 else (320 - 4 * (n - 200), 60) if n > 200 else None
 
     boxes = [MovingBox(RED, (70, 90), lambda n: (30 + n % 2, 50)), MovingBox(BLUE, (60, 80), walk)]
     images, truths = render(boxes, 232)
@@ -128,6 +128,33 @@ def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_s
     assert worst(create_segmenter(ErringBackend(show_it_alone))(noisy), truths, 1) > 0.7
 
 
+def test_an_object_stays_in_its_own_frames_if_the_tracker_later_goes_over_to_another(color_sam):
+    def hide_the_top(_, values):
+        values[: len(values) * 3 // 5] = 0
+
+    boxes = [
+        MovingBox(RED, (50, 40), lambda n: (30 + 2 * n, 140) if n < 64 else None),
+        MovingBox(RED, (320, 100), lambda n: (0, 0) if n >= 64 else None),  # of the same color, so it is taken
+        MovingBox(BLUE, (50, 40), lambda n: (250, 140 + n % 2)),
+    ]
+    images, truths = render(boxes, 120)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = list(create_segmenter(ErringBackend(hide_the_top))(images))
+    assert worst(frames[:49], truths[:49], 1, 3) > 0.8
+    assert worst(frames[-10:], truths[-10:], 3) > 0.8
+
+
+def test_late_fast_motion_gets_key_frames_and_calm_motion_few(color_sam):
+    def move(n):
+        return 40 + n // 4 + 25 * max(5 - abs(n - 150), 0), 60
+
+    images, truths = render([MovingBox(RED, (70, 80), move)], 170)
+    noisy = [image + np.uint8(n % 2 * 4) for n, image in enumerate(images)]  # or frames would count as repeated
+    with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
+        assert worst(create_segmenter()(noisy), truths, 1) > 0.8
+    assert memorize.call_count < 170 / 12 + 16
+
+
 def test_frames_wait_for_a_bounded_time(color_sam):
     images, read = render([MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 150)[0], count()
     source = (image for image, _ in zip(images, read, strict=False))
@@ -141,7 +168,7 @@ def test_the_time_of_a_video_that_the_flow_cannot_follow_is_bounded(color_sam):
     images, _ = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 150)
     with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
         list(create_segmenter()(images))
-    assert memorize.call_count < 150 / 3
+    assert memorize.call_count < 150 / 2
 
 
 def test_a_shard_has_the_maps_of_the_whole_video_and_ids_outlast_a_restart(color_sam, monkeypatch):

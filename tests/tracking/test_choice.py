@@ -5,7 +5,7 @@ import pytest
 from isomer.errors import ArgumentError, ArgumentWarning
 from isomer.networks.detector import Detection
 from isomer.tracking.choice import Role, Wish, choose, select_main
-from isomer.tracking.things import Sighting, Thing, link_sightings, pool
+from isomer.tracking.things import Sighting, Thing, link_sightings
 
 CENTER, LEFT, RIGHT = (0.4, 0.2, 0.2, 0.6), (0.15, 0.2, 0.2, 0.6), (0.65, 0.2, 0.2, 0.6)
 HANDS = [("person", (0, 0.4, 0.42, 0.6), 0), ("person", (0.55, 0.4, 0.45, 0.6), 0)]
@@ -15,10 +15,7 @@ def link(*frames):
     """Return the things of frames that have a name, a box, a motion and perhaps more of a sighting for each."""
     return link_sightings(
         [
-            [
-                Sighting(position, Detection(box, {name: 0.99}), *evidence, has_stream=len(evidence) > 2)
-                for name, box, *evidence in frame
-            ]
+            [Sighting(position, Detection(box, {name: 0.99}), *evidence) for name, box, *evidence in frame]
             for position, frame in enumerate(frames)
         ]
     )
@@ -26,10 +23,6 @@ def link(*frames):
 
 def main_names(*frames):
     return sorted(thing.name for thing in select_main(link(*frames)))
-
-
-def streamed(object_id, box):
-    return Thing([Sighting(0, Detection(box, {"": 1}), has_stream=True)], object_id, is_detected=False)
 
 
 @pytest.mark.parametrize(
@@ -75,7 +68,8 @@ def test_whoever_joins_late_and_stays_is_main_too():
 
 def test_a_cat_that_comes_is_not_sought_while_the_dog_is_there():
     things = link([("dog", LEFT, 0)], [("dog", LEFT, 0)], [("cat", RIGHT, 1)])
-    [[choice]] = choose([things], Wish(keep=frozenset(["cat"]), needs_main=False))
+    [choices] = choose([things], Wish(keep=frozenset(["cat"]), needs_main=False))
+    [choice] = (choice for choice in choices if choice.role is Role.MAIN)
     assert (choice.thing.name, choice.after, choice.before) == ("cat", 1, None)
 
 
@@ -89,22 +83,18 @@ def test_a_shot_without_the_name_gets_nothing_and_a_video_without_it_an_error():
         choose([link([("dog", CENTER, 0)])], wish)
 
 
-def test_a_named_thing_that_the_stream_shows_is_not_tracked_again():
-    things = pool(link([("dog", CENTER, 0, 5, 1.0)]), [streamed(7, CENTER)])
-    [[choice]] = choose([things], Wish(keep=frozenset(["dog"])))
-    assert (choice.thing.name, choice.thing.object_id, choice.is_tracked) == ("dog", 7, False)
-
-
-def test_two_who_share_an_object_of_the_stream_are_tracked_apart():
-    things = pool(
-        link([("person", LEFT, 0, 5, 1.0), ("person", CENTER, 0, 5, 1.0)]), [streamed(1, (0.15, 0.2, 0.45, 0.6))]
-    )
-    [choices] = choose([things], Wish())
-    assert [(choice.thing.name, choice.role, choice.is_tracked) for choice in choices] == [
-        ("person", Role.MAIN, True)
-    ] * 2
-
-
-def test_the_stream_decides_where_it_shows_none_of_the_detected_things():
-    things = pool(link([("person", LEFT, 0, 5, 0.0)]), [streamed(1, RIGHT)])
-    assert [thing.object_id for thing in select_main(things)] == [1]
+@pytest.mark.parametrize(
+    ("wish", "roles"),
+    [
+        (Wish(), {}),
+        (Wish(has_proposer=False), {"person": Role.MAIN}),
+        (Wish(needs_bystanders=True), {"person": Role.WANTED}),
+        (Wish(keep=frozenset(["cup"])), {"cup": Role.WANTED}),
+        (Wish(keep=frozenset(["cup"]), needs_main=False), {"cup": Role.MAIN}),
+        (Wish(drop=frozenset(["cup", "vase"]), needs_bystanders=True), {"person": Role.WANTED, "cup": Role.WANTED}),
+    ],
+)
+def test_only_what_a_wish_needs_is_tracked_from_its_box(wish, roles):
+    things = link([("person", CENTER, 0), ("cup", (0.45, 0.5, 0.03, 0.05), 0), ("vase", (0.9, 0.5, 0.03, 0.05), 0)])
+    [choices] = choose([things], wish)
+    assert {c.thing.name: c.role for c in choices} == dict.fromkeys(["person", "cup", "vase"], Role.OTHER) | roles

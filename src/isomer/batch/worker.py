@@ -138,7 +138,6 @@ class BatchWorker:
         (start, stop), stride = shard.needed, options.stride
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
         frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
-        assert self._stream is not None
         stream = self._stream.predict_maps(frames, flow=False, bystanders=options.needs_tracking, first_position=start)
         with Results() as results, closing(stream):
             for frame, values, main_values, *_ in islice(
@@ -154,6 +153,7 @@ class BatchWorker:
         frames = self._open(video)
         options = self._resolve_points(frames)
         with Results(threshold=options.threshold) as results:
+            results.is_tracked = self._stream.tracks
             for archive in sorted(folder.glob("[0-9]*.zip"), key=lambda path: int(path.stem)):
                 _append(results, archive)
             if options.needs_tracking:

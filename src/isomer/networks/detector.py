@@ -5,6 +5,7 @@ The weights are downloaded at the first use, see `weights/detr.md`.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cache
 from typing import NamedTuple
 
@@ -38,6 +39,10 @@ class Detection(NamedTuple):
     def name(self) -> str:
         """The most probable name."""
         return max(self.names, key=self.names.__getitem__)
+
+
+Detect = Callable[[NDArray[np.uint8]], list[Detection]]
+"""Function from an RGB image to its things, as `Detector`."""
 
 
 class Detector:

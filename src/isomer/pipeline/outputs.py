@@ -52,7 +52,7 @@ def segment_frames(
         ArgumentError: `keep`, `drop` or `at` names an object that does not exist.
     """
     stream = stream or load_stream(options)
-    if at or options.needs_results or stream is None:
+    if at or options.needs_results:
         with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
             yield from read_results(frames, results, select_at_points(frames, results, options, at, progress), progress)
         return
@@ -91,7 +91,8 @@ def read_results(
     selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
     window = None if options.crop is None else parse_crop(str(options.crop))
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(edges, Runtime.from_options(options), window, keeps_network).start_video()
+    runtime = Runtime.from_options(options)
+    refine_edges = EdgeRefiner(edges, runtime, window, keeps_network, is_tracked=results.is_tracked).start_video()
 
     def refine(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
         if not results.has_old_edges or options.edges == "map":

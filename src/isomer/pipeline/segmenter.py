@@ -143,11 +143,10 @@ class Segmenter:
 
     def warm_up(self, width: int, height: int) -> None:
         """Run the networks once for frames of this size, so that the first frame does not wait for them to compile."""
-        if self._stream:
-            self._stream.warm_up(width, height)
+        self._stream.warm_up(width, height)
 
     def _get_stream(self) -> Stream:
-        if self._stream is None:
+        if self._options.commercial:
             raise ArgumentError("commercial", "", "needs the whole video; call the segmenter with a list of frames")
         return self._stream
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Callable, Iterable
 from contextlib import closing
+from dataclasses import replace
 
 import numpy as np
 
@@ -20,7 +21,7 @@ from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
 from isomer.options import SegmenterOptions, VideoOptions, parse_crop
-from isomer.pipeline.choosing import draw_choice, read_wish, store_canvas
+from isomer.pipeline.choosing import choose_things, read_wish
 from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
@@ -28,19 +29,18 @@ from isomer.segment.frames import CheckedFrames
 from isomer.segment.key_frames import FrameMaps
 from isomer.segment.stream import Stream
 from isomer.spool import Spool, probability_from_uint8
-from isomer.tracking.canvas import Canvas
+from isomer.tracking.named import Search
 from isomer.tracking.session import Session
-from isomer.tracking.shots import store_empty_frames
 
-_STREAM_OPTIONS = ("model", "size", "flow", "max_step", "views", "smoothing", "passes", "batch")
-_STREAMING = 0.3  # fraction of the time of a choice, roughly
+_STREAM_OPTIONS = ("model", "size", "flow", "max_step", "views", "passes", "batch")
+_SEEKING = 0.2  # fraction of the time that the detector takes, roughly
 
 
-def load_stream(options: VideoOptions) -> Stream | None:
-    """Load the networks that options need first; return the stream, or None if they rule it out."""
+def load_stream(options: VideoOptions) -> Stream:
+    """Load the networks that options need first, and return the stream."""
     if options.uses_detector:
         load_detector(Runtime.from_options(options))  # its download has a bar of its own
-    return None if options.commercial else Stream(options)
+    return Stream(options)
 
 
 def create_results(
@@ -62,7 +62,7 @@ def fill_results(
     frames: Iterable[Frame],
     results: Results,
     options: VideoOptions,
-    stream: Stream | None,
+    stream: Stream,
     on_frame: Callable[[Frame], object] = lambda frame: None,
     on_progress: Callable[[float], object] = lambda frames: None,
     *,
@@ -75,70 +75,54 @@ def fill_results(
         results: Empty results, which receive the maps, the objects and the cuts.
         options: Options of the segmentation.
         stream: Result of `load_stream` for these options.
-        on_frame: Called with each frame as soon as its maps are the last ones of `results`.
+        on_frame: Called with each frame as soon as its maps are in `results`.
         on_progress: Called with the work that is done, in frames: it rises to their number.
         only_selected: Whether the results may lack the objects that outputs with these options do not show.
 
     Raises:
         InputError: The frames are invalid, or nothing of a name in `keep` is found.
     """
+    search, start = Search(), 0.0
+    if options.uses_detector:
+        _warn_unused(options)
+        window = None if options.crop is None else parse_crop(str(options.crop))
+        wish, start = read_wish(options, only_selected), _SEEKING
+        choices = choose_things(CheckedFrames(frames, window), options, wish, lambda n: on_progress(_SEEKING * n))
+        search = Search(choices, has_votes=wish.needs_main and wish.has_proposer)
+    total = getattr(frames, "count", None)
+    done = start * total if isinstance(total, int) else 0
 
-    def report(frame: Frame) -> None:
-        on_frame(frame)
-        on_progress(len(results))
-
-    if stream and not options.uses_detector:
-        _store_stream(stream, frames, results, report)
-        return
-    window = None if options.crop is None else parse_crop(str(options.crop))
-    parts = CheckedFrames(frames, window)
-    with Results(threshold=options.threshold) as streamed:
-        if stream:
-            _store_stream(stream.without_crop(), parts, streamed, lambda _: on_progress(_STREAMING * len(streamed)))
-        else:
-            _warn_unused(options)
-            store_empty_frames(parts, streamed)
-        start = _STREAMING * len(streamed) if stream else 0
-
-        def advance(fraction: float) -> None:
-            on_progress(start + fraction * (len(streamed) - start))
-
-        with Canvas(streamed) as canvas:
-            draw_choice(parts, canvas, options, read_wish(options, only_selected), advance)
-            for frame in store_canvas(frames, canvas, results, window):
-                on_frame(frame)
-        on_progress(len(results))
-
-
-def _store_stream(
-    stream: Stream, frames: Iterable[Frame], results: Results, on_frame: Callable[[Frame], object]
-) -> None:
     def store(maps: FrameMaps) -> FrameMaps:
         results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
         on_frame(maps.frame)
+        on_progress(done + (1 - start) * len(results))
         return maps
 
-    with closing(stream.predict_maps(frames, flow=not stream.tracks)) as predicted:
+    results.is_tracked = stream.tracks
+    with closing(stream.predict_maps(frames, flow=not stream.tracks, search=search)) as predicted:
         if stream.tracks:
             _store_tracked_objects(map(store, predicted), results)
         else:
             _identify(((maps.frame, maps.flow) for maps in map(store, predicted)), results)
+    on_progress(len(results))
 
 
 def _store_tracked_objects(stream: Iterable[FrameMaps], results: Results) -> None:
     """Store the objects and the cuts of maps that have the tracker's IDs."""
-    cuts = []
+    cuts, names = [], dict[int, str]()
     with Spool(np.uint8) as labels:
         for position, maps in enumerate(stream):
             labels.append(maps.to_labels(results.threshold))
             cuts += [position] if position and maps.starts_shot else []
-        results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), cuts)
+            names |= maps.names
+        objects = [replace(obj, name=names.get(obj.id)) for obj in objects_in(labels, results.frame_times)]
+        results.set_objects(VideoObjects(objects, results.frame_times, labels), cuts)
 
 
 def _warn_unused(options: VideoOptions) -> None:
     defaults = VideoOptions(quality=options.quality, commercial=True).as_dict(SegmenterOptions)
     for name, value in options.as_dict(SegmenterOptions).items():
-        if name in _STREAM_OPTIONS and value != defaults[name]:
+        if options.commercial and name in _STREAM_OPTIONS and value != defaults[name]:
             warnings.warn(ArgumentWarning(name, "has no effect, because the detector finds the objects"), stacklevel=3)
 
 

@@ -107,6 +107,7 @@ class Results:
         steps: The result of the network, then each correction. Empty until the objects have IDs.
         undone: Steps that `redo` can restore, the next one first.
         has_old_edges: Whether a version up to 0.3.0 made the results; they keep its edges, and so their masks.
+        is_tracked: Whether the tracker has drawn the maps of the first step, which decides the weights for the edges.
     """
 
     _release: Callable[[], object]
@@ -126,7 +127,7 @@ class Results:
         self.cuts: list[int] = []
         self.steps: list[Step] = []
         self.undone: list[Step] = []
-        self.has_old_edges = False
+        self.has_old_edges = self.is_tracked = False
         self._root = root
         self._release = lambda: None
         self._is_described = True  # whether the objects of the last step agree with its labels
@@ -161,7 +162,7 @@ class Results:
             state = json.loads(retry_while_open((self._root / _STATE).read_bytes))
             self.threshold, self.cuts = float(state["threshold"]), [int(cut) for cut in state["cuts"]]
             self.steps, self.undone = ([Step.from_dict(step) for step in state[key]] for key in ("steps", "undone"))
-            self.has_old_edges = "edges" not in state
+            self.has_old_edges, self.is_tracked = "edges" not in state, state.get("edges") == "tracked"
             self._is_described = self.steps[-1].is_complete if self.steps else True
         *lines, _unfinished = (self._root / _FRAMES).read_bytes().split(b"\n")
         self.frame_times = [FrameTime(int(index), float(time)) for index, time in map(json.loads, lines)]
@@ -418,7 +419,8 @@ class Results:
     def _format_state(self) -> bytes:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))
         state = {"threshold": self.threshold, "cuts": self.cuts, "steps": steps, "undone": undone}
-        return json.dumps(state if self.has_old_edges else state | {"edges": "network"}).encode()
+        edges = "tracked" if self.is_tracked else "network"
+        return json.dumps(state if self.has_old_edges else state | {"edges": edges}).encode()
 
     def _store(self, name: str, data: bytes) -> None:
         # Not `atomic_path`, which searches the folder for abandoned files: here that would be once per frame.

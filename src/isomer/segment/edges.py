@@ -17,6 +17,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
 from isomer.masks import Window, find_outline
@@ -60,11 +61,19 @@ class EdgeRefiner:
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it.
         keeps_network: Whether to use a network that stays in the process, for many short tasks in turn.
+        is_tracked: Whether the maps are the tracker's. They have weights of their own, which trust them more.
     """
 
     def __init__(
-        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, keeps_network: bool = False
+        self,
+        edges: str,
+        runtime: Runtime = Runtime(),
+        window: Window | None = None,
+        keeps_network: bool = False,
+        *,
+        is_tracked: bool = False,
     ) -> None:
+        self._is_tracked = is_tracked
         self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
 
     def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
@@ -76,7 +85,7 @@ class EdgeRefiner:
         positions, memory = count(), EdgeMemory()
 
         def refine(frame: Frame, values: Image) -> SegmentedFrame:
-            if next(positions) % MAX_KEY_DISTANCE == 0:  # anchors are among these, so shards give the same bytes
+            if next(positions) % get_memory_length(self._is_tracked) == 0:
                 memory.clear()
             return self._refine(frame, values, memory)
 
@@ -105,7 +114,7 @@ class EdgeRefiner:
 
     @cached_property
     def _network(self) -> NetworkFunction:
-        return (_load_once if self._keeps_network else _load)(self._runtime)
+        return (_load_once if self._keeps_network else _load)(self._runtime, self._is_tracked)
 
     def _estimate(self, image: DecodedImage, values: Image, memory: EdgeMemory) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
@@ -163,8 +172,16 @@ class EdgeRefiner:
             yield from map(Tile, some, batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
 
 
-def _load(runtime: Runtime) -> NetworkFunction:
-    return load_network("edges", runtime, threads=max(usable_cores() // 4, 1))
+def get_memory_length(is_tracked: bool) -> int:
+    """Return the number of frames after which the edges begin anew, so that a frame needs only these.
+
+    Outlines may jump there. That happens less often on the tracker's maps, which have no mistakes to get rid of.
+    """
+    return ANCHOR_INTERVAL if is_tracked else MAX_KEY_DISTANCE
+
+
+def _load(runtime: Runtime, is_tracked: bool) -> NetworkFunction:
+    return load_network("edges", runtime, "tracked" if is_tracked else "", threads=max(usable_cores() // 4, 1))
 
 
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network

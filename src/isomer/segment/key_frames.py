@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 import cv2
@@ -63,6 +63,7 @@ class FrameMaps(NamedTuple):
         owners: ID of the most likely object at every pixel, uint8 [h, w] of `tracking_size`. Only the tracker sets it,
             if bystanders were requested; without it, objects get their IDs from the regions of the map and the flow.
         starts_shot: Whether the frame is the first of a shot; only the tracker sets it.
+        names: Names that the detector has given to objects so far, by ID.
     """
 
     frame: Frame
@@ -71,6 +72,7 @@ class FrameMaps(NamedTuple):
     flow: Flow | None
     owners: LabelMap | None = None
     starts_shot: bool = False
+    names: Mapping[int, str] = {}
 
     def to_labels(self, threshold: float) -> LabelMap:
         """Return the label map of a frame that has `owners`, at their size."""

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import logging
 import math
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Executor
 from contextlib import closing
-from copy import copy
 from functools import partial
 from itertools import starmap
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
 import numpy as np
+from numpy.typing import NDArray
 
+from isomer.errors import InputError
 from isomer.flow import ANCHOR_INTERVAL, Flow, create_flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import KeyFrameMatcher
@@ -21,13 +23,14 @@ from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
+from isomer.networks.detector import Detect, load_detector
 from isomer.networks.sam2 import Sam2, load_sam2
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
 from isomer.objects.video_objects import add_labels
 from isomer.options import MIN_APPEARANCE, SegmenterOptions, parse_crop
 from isomer.prefetch import Stages, prefetch
-from isomer.runtime import Runtime, create_backend
+from isomer.runtime import Backend, Runtime, create_backend
 from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_maps
@@ -47,9 +50,22 @@ from isomer.segment.still_frames import settle_maps
 from isomer.segment.tracked_frames import track_frames
 from isomer.spool import probability_to_uint8
 from isomer.timing import timed_items
+from isomer.tracking.named import Search
 
 if TYPE_CHECKING:
     from isomer.segment.frames import Frames
+
+_log = logging.getLogger(__name__)
+
+
+class _NoNetwork(Backend):
+    """Takes the place of the main network where its license rules it out; it finds nothing."""
+
+    stride, workers = 32, 1
+
+    def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
+        """See `Backend`."""
+        return lambda: np.zeros(frames.shape[:3], np.float32)
 
 
 class Stream:
@@ -66,7 +82,10 @@ class Stream:
         backend = options.backend
         preset = options.preset_values
         runtime = Runtime.from_options(options)
-        if isinstance(backend, str):
+        self._backend: Backend
+        if runtime.commercial:
+            self._backend = _NoNetwork()
+        elif isinstance(backend, str):
             # Beside other networks it leaves them cores: threads that wait for a busy one waste their own.
             threads = max(usable_cores() // 2, 1) if preset.detail or preset.appearance else None
             self._backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
@@ -81,9 +100,13 @@ class Stream:
             self._compute_appearance = load_appearance_network(runtime, side)
         self._refiner = DetailRefiner(preset.detail, runtime)
         self._sam = load_sam2(runtime) if preset.tracking else None
+        self._detect = _try_detector(runtime) if preset.tracking and options.quality == "best" else None
         self._preset, self._max_step = preset, options.max_step
         self._window = None if options.crop is None else parse_crop(str(options.crop))
-        self._refine_edges = EdgeRefiner(options.edges, runtime, self._window)
+        self._refine_edges = {
+            is_tracked: EdgeRefiner(options.edges, runtime, self._window, is_tracked=is_tracked)
+            for is_tracked in (False, True)  # live frames are never tracked; each loads its network when it is used
+        }
         self._takes_small_frames = isinstance(preset.flow, str)  # the estimators of users may need all pixels
         self._ahead = options.ahead
 
@@ -96,16 +119,22 @@ class Stream:
         """Yield the segmented frames, with `labels` unless the threshold is None. Closing this ends its threads."""
         has_objects = object_threshold is not None
         stream = self.predict_maps(frames, flow=has_objects and not self.tracks, bystanders=has_objects)
-        return self._segment(stream, object_threshold, min(self._ahead, 1), has_ids=self.tracks)
+        return self._segment(stream, object_threshold, min(self._ahead, 1), is_tracked=self.tracks)
 
     def follow(self, frames: Frames, object_threshold: float | None = None) -> Generator[SegmentedFrame, None, None]:
         """Yield the same without delay, with the networks' newest result; see `isomer.segment.live`."""
         check_process()
         stream = self._predict_live(self._read(frames), object_threshold is not None)
-        return self._segment(stream, object_threshold, ahead=0, has_ids=False)
+        return self._segment(stream, object_threshold, ahead=0, is_tracked=False)
 
     def predict_maps(
-        self, frames: Frames, *, flow: bool = True, bystanders: bool = True, first_position: int = 0
+        self,
+        frames: Frames,
+        *,
+        flow: bool = True,
+        bystanders: bool = True,
+        first_position: int = 0,
+        search: Search = Search(),
     ) -> Generator[FrameMaps, None, None]:
         """Yield the maps of a video as results store them.
 
@@ -114,15 +143,10 @@ class Stream:
             flow: Whether to estimate the flow to the frame before.
             bystanders: Whether to draw all objects too, not only the main ones.
             first_position: Position of the first frame in the video, for a shard.
+            search: What the detector has found, for a stream that tracks.
         """
         check_process()
-        return self._predict(self._read(frames), flow, bystanders, first_position)
-
-    def without_crop(self) -> Stream:
-        """Return a stream with the same networks whose `predict_maps` takes frames that are cropped already."""
-        stream = copy(self)
-        stream._window = None
-        return stream
+        return self._predict(self._read(frames), flow, bystanders, first_position, search)
 
     def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
         """Yield the network input of each key frame, without running the network."""
@@ -136,7 +160,7 @@ class Stream:
             width, height = (side.stop - side.start for side in reversed(self._window))
         self._runner.warm_up(*self._inputs.network_size(width, height))
         self._refiner.warm_up()
-        self._refine_edges.warm_up()
+        self._refine_edges[self.tracks].warm_up()
         if self._compute_appearance:
             blank = np.zeros((*self._inputs.network_size(width, height)[::-1], 3), np.uint8)
             self._compute_appearance(blank, blank)
@@ -147,9 +171,9 @@ class Stream:
         return validated if self._window is None else crop_frames(validated, self._window)
 
     def _segment(
-        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int, has_ids: bool
+        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, ahead: int, is_tracked: bool
     ) -> Generator[SegmentedFrame, None, None]:
-        refine_edges = self._refine_edges.start_video()
+        refine_edges = self._refine_edges[is_tracked].start_video()
 
         def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
             frame = refine_edges(maps.frame, maps.values)
@@ -158,7 +182,7 @@ class Stream:
             return frame, maps.flow
 
         with closing(stream), closing(prefetch(map(refine, stream), ahead)) as segmented:
-            if object_threshold is None or has_ids:
+            if object_threshold is None or is_tracked:
                 yield from map(itemgetter(0), segmented)
             else:
                 yield from track_stream(segmented, object_threshold)
@@ -193,7 +217,7 @@ class Stream:
         return stream if self._window is None else map(partial(restore_maps, window=self._window), stream)
 
     def _predict(
-        self, frames: Iterator[Frame], needs_flow: bool, bystanders: bool, first_position: int
+        self, frames: Iterator[Frame], needs_flow: bool, bystanders: bool, first_position: int, search: Search
     ) -> Generator[FrameMaps, None, None]:
         first = next(frames)
         pixels = math.prod(first.size)
@@ -210,7 +234,7 @@ class Stream:
             frames = stages.prefetch(frames, min(self._ahead, 1) if pixels > LARGE_FRAME else self._ahead)
             prepared = self._inputs.prepare(frames)
             if self._sam:
-                maps = self._track(self._sam, stages.prefetch(prepared), executor, bystanders, first_position)
+                maps = self._track(self._sam, stages.prefetch(prepared), executor, bystanders, first_position, search)
                 maps = (item._replace(frame=fetch(item.frame)) for item in maps)
                 maps = self._add_flow(maps) if needs_flow else maps
             else:
@@ -222,16 +246,27 @@ class Stream:
             yield from stages.prefetch(maps, min(self._ahead, 1) if pixels > LARGE_FRAME else 2 * self._ahead)
 
     def _track(
-        self, sam: Sam2, frames: Iterable[PreparedFrame], executor: Executor | None, bystanders: bool, start: int
+        self,
+        sam: Sam2,
+        frames: Iterable[PreparedFrame],
+        executor: Executor | None,
+        bystanders: bool,
+        start: int,
+        search: Search,
     ) -> Iterator[FrameMaps]:
         memory = Memory(self._compute_appearance, self._preset.key_interval, executor)
 
         def propose(prepared: PreparedFrame, earlier: Frame) -> Probability:
+            if not search.has_votes:
+                return np.zeros((1, 1), np.float32)
             inputs = prepared.network_input or self._inputs.create_input(prepared.frame, earlier)
             return memory.update(inputs, lambda: self._runner.predict([inputs])[0], backward=None, frames=0)
 
+        search = search._replace(detect=self._detect)
         frames, fill = timed_items("cuts", iter(frames)), partial(interpolate_with_detail, self._refiner)
-        maps = track_frames(frames, propose, sam, fill, self._preset, has_objects=bystanders, first_position=start)
+        maps = track_frames(
+            frames, propose, sam, fill, self._preset, has_objects=bystanders, first_position=start, search=search
+        )
         return timed_items("tracking", maps)
 
     def _add_flow(self, stream: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
@@ -261,3 +296,12 @@ class Stream:
 
         maps = starmap(update, self._runner.run(key_frames))
         return smooth(maps, self._preset.smoothing) if self._preset.smoothing else maps
+
+
+def _try_detector(runtime: Runtime) -> Detect | None:
+    """Return the detector of the quality `best`, or None if it cannot be had: that quality works offline too."""
+    try:
+        return load_detector(runtime)
+    except InputError as error:
+        _log.info("quality best goes on without the detector, which improves first outlines: %s", error)
+        return None

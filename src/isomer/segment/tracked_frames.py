@@ -15,7 +15,7 @@ from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.key_frames import CALM_DISTANCE, MAX_KEY_DISTANCE
-from isomer.flow.warp import resize_map
+from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Probability
 from isomer.media import Frame, LabelMap
 from isomer.networks.sam2 import Sam2
@@ -25,9 +25,11 @@ from isomer.segment.key_frames import FrameMaps
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import PreparedFrame
 from isomer.spool import probability_to_uint8
+from isomer.tracking.budget import Budget
 from isomer.tracking.geometry import measure_thickness
 from isomer.tracking.group import ObjectGroup
 from isomer.tracking.identities import Identities
+from isomer.tracking.named import NamedObjects, Search
 from isomer.tracking.rules import TRACKING
 from isomer.tracking.tracks import Fill, KeyFrameTracker, Track
 from isomer.tracking.votes import Propose
@@ -37,26 +39,7 @@ RESTART_INTERVAL = 75 * ANCHOR_INTERVAL
 MAX_DELAY = TRACKING.look_ahead + 2 * MAX_KEY_DISTANCE
 """Largest number of later frames on which a frame's map depends in this stage."""
 
-_OBJECT_COST = 0.4  # time of finding one object in a key frame, as a fraction of that of SAM 2's encoder
-
-
-class _Budget:
-    """The time that the tracker may still take, in runs of SAM 2's encoder. It grows with every frame."""
-
-    def __init__(self, group: ObjectGroup, key_interval: int) -> None:
-        self._group, self._savings = group, TRACKING.max_savings
-        self._allowance = max(TRACKING.allowance, 4 / key_interval)  # a short interval asks for more key frames
-
-    def add_frame(self) -> None:
-        self._savings = min(self._savings + self._allowance, TRACKING.max_savings)
-
-    def spend(self, is_needed: bool = False) -> bool:
-        """Pay for a key frame if there is time for it, or if it is needed in any case; return whether it is paid."""
-        cost = 1 + _OBJECT_COST * max(len(self._group.tracks), 1)
-        if self._savings < cost and not is_needed:
-            return False
-        self._savings = max(self._savings - cost, 0)
-        return True
+_SURE, _SURE_STEP = 0.9, 0.001  # probability above which objects rank by size, and the difference of two ranks
 
 
 def track_frames(
@@ -68,6 +51,7 @@ def track_frames(
     *,
     has_objects: bool,
     first_position: int = 0,
+    search: Search = Search(),
 ) -> Iterator[FrameMaps]:
     """Yield the maps of all frames, without flow.
 
@@ -79,6 +63,7 @@ def track_frames(
         preset: Size of its close-ups, largest distance of its key frames, and smoothing.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
+        search: What the detector adds to the proposer's votes.
     """
     identities = Identities() if has_objects else None
     tracking, earlier = None, None
@@ -90,7 +75,8 @@ def track_frames(
         if tracking and (starts_shot or is_empty):
             yield from tracking.finish()
             tracking = None
-        elif tracking and position % RESTART_INTERVAL == 0:  # this frame ends the old tracks and begins the new
+        elif tracking and position % RESTART_INTERVAL == 0 and not search.choices:  # with names it is never split
+            # This frame ends the old tracks and begins the new.
             yield from tracking.add(frame, propose_here, is_key)
             yield from tracking.finish(keeps_last=False)
             tracking = None
@@ -98,7 +84,7 @@ def track_frames(
             empty = np.zeros(tracking_size(frame), np.uint8)
             yield FrameMaps(frame, empty, empty, None, empty if has_objects else None, starts_shot)
         else:
-            tracking = tracking or _ShotTracking(sam, fill, preset, identities, starts_shot)
+            tracking = tracking or _ShotTracking(sam, fill, preset, identities, starts_shot, search, position)
             yield from tracking.add(frame, propose_here, is_key)
         earlier = frame
     if tracking:
@@ -112,14 +98,22 @@ class _ShotTracking:
     """
 
     def __init__(
-        self, sam: Sam2, fill: Fill, preset: QualityPreset, identities: Identities | None, starts_shot: bool
+        self,
+        sam: Sam2,
+        fill: Fill,
+        preset: QualityPreset,
+        identities: Identities | None,
+        starts_shot: bool,
+        search: Search,
+        start: int,
     ) -> None:
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
         self._fill, self._identities, self._starts_shot = fill, identities, starts_shot
         create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking, preset.smoothing)
-        main = ObjectGroup(create_tracker(), keep_main_object)
+        main = ObjectGroup(create_tracker(), keep_main_object, detect=search.detect)
         self._groups = [main, ObjectGroup(create_tracker(), in_front=main)] if identities else [main]
-        self._budgets = [_Budget(group, preset.key_interval) for group in self._groups]
+        self._named = NamedObjects(search.choices, start, self._groups)
+        self._budgets = [Budget(group, preset.key_interval) for group in self._groups]
         self._max_distance = min(preset.key_interval, CALM_DISTANCE)  # from which on a key frame is needed
         self._may_skip = preset.key_interval >= 2 * MAX_KEY_DISTANCE
         self._keys = main.votes.keys
@@ -134,9 +128,7 @@ class _ShotTracking:
         self._frames.add(position, frame)
         for budget in self._budgets:
             budget.add_frame()
-        if keys and (not may_be_key or self._is_carried(position)):
-            return
-        if self._budgets[0].spend(is_needed=not keys or position - keys[-1] >= self._max_distance):
+        if not keys or self._named.is_sighted(position) or (may_be_key and self._is_due(position)):
             self._add_key()
             while position - keys[0] >= TRACKING.look_ahead:
                 yield from self._finish_interval(is_end=False)
@@ -152,12 +144,21 @@ class _ShotTracking:
             self._update(is_end=True)
             yield from self._draw([[position, position + 1] for _ in self._groups])
 
-    def _is_carried(self, position: int) -> bool:
-        """Whether the flow explains a calm frame so well by the last key frame that it need not be one itself."""
-        if not self._may_skip or position < TRACKING.look_ahead or position - self._keys[-1] != MAX_KEY_DISTANCE:
-            return False
-        changed = self._frames.link(position, self._keys[-1]).confidence < 0.5
-        return measure_thickness(changed) < TRACKING.max_gap_thickness
+    def _is_due(self, position: int) -> bool:
+        """Whether one of the stream's key frames becomes one of the tracker."""
+        main, distance = self._groups[0], position - self._keys[-1]
+        if distance < self._max_distance:
+            return self._budgets[0].spend(TRACKING.motion_urgency)
+        if not (self._may_skip and main.tracks and len(self._keys) > 1 and distance <= MAX_KEY_DISTANCE):
+            return True
+        # Where the flow has carried the masks well, it likely will again; if not, the interval is divided later.
+        before, last = self._keys[-2:]
+        if main.tracker.measure_gap(main.tracks, before, last) * distance > TRACKING.calm_gap * (last - before):
+            return True
+        flow, confidence, _ = self._frames.link(position, last)
+        known = resize_map(main.tracker.unite(main.tracks, last), *confidence.shape)
+        is_new = (confidence < 0.5) & (np.maximum(known, carry_map(known, flow)) < 0.5)  # somebody may walk in
+        return measure_thickness(is_new) > TRACKING.max_gap_thickness
 
     def _add_key(self) -> None:
         position, propose = self._last
@@ -172,10 +173,12 @@ class _ShotTracking:
             for group in self._groups if target > self._reached else ():
                 group.advance(source, target)
         self._reached = last
+        self._named.begin()
         if self._chosen is None or last - self._chosen >= (1 if is_end else TRACKING.look_ahead // 2):
             self._chosen = last
             for group in self._groups:
                 group.choose(is_end)
+        self._named.name_others(self._keys[0])
 
     def _finish_interval(self, is_end: bool) -> Iterator[FrameMaps]:
         """Yield the frames before the second key frame, and forget them."""
@@ -192,12 +195,13 @@ class _ShotTracking:
         pairs = list(zip(self._groups, stops, strict=True))
         maps = zip(*(group.tracker.interpolate(group.tracks, keys, self._fill) for group, keys in pairs), strict=True)
         owners = self._find_owners({track: keys for group, keys in pairs for track in group.tracks}, stops[0][0])
+        names = self._identities.names if self._identities else {}
         for position, (main, *bystanders) in enumerate(maps, stops[0][0]):
             values = main_values = probability_to_uint8(main)
             if any(others.any() for others in bystanders):
                 values = probability_to_uint8(main + bystanders[0])
             starts_shot = self._starts_shot and position == 0
-            yield FrameMaps(self._frames.frame(position), values, main_values, None, next(owners), starts_shot)
+            yield FrameMaps(self._frames.frame(position), values, main_values, None, next(owners), starts_shot, names)
 
     def _find_owners(self, stops: Mapping[Track, Sequence[int]], start: int) -> Iterator[LabelMap | None]:
         """Return `FrameMaps.owners` of the same frames, given the key frames of each object."""
@@ -210,4 +214,8 @@ class _ShotTracking:
             return repeat(np.full((height, width), ids[0]))
         tracker = self._groups[0].tracker  # interpolating needs only its frames, which all groups share
         maps = zip(*(tracker.interpolate([track], stops[track]) for track in visible), strict=True)
-        return (ids[np.argmax([resize_map(values, height, width) for values in frame], 0)] for frame in maps)
+        # Where several are sure, the smallest is in front: the mask of a lap may have the cat on it too.
+        areas = [max(np.count_nonzero(logits > 0) for logits in track.logits.values()) for track in visible]
+        limits = _SURE - _SURE_STEP * np.argsort(np.argsort(areas))[:, None, None]
+        resized = ([resize_map(values, height, width) for values in frame] for frame in maps)
+        return (ids[np.minimum(frame, limits.astype(np.float32)).argmax(0)] for frame in resized)

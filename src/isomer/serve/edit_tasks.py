@@ -26,7 +26,7 @@ from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.serve.brush import paint_stroke
 from isomer.serve.options import Limits
-from isomer.serve.preview import encode_picture, preview_size, render_preview
+from isomer.serve.preview import encode_picture, load_refiner, preview_size, render_preview
 from isomer.serve.source import open_upload, shorten_paths
 from isomer.serve.worker_process import Report
 from isomer.tracking.click_checks import CorrectionWarning
@@ -146,7 +146,8 @@ def render_provisionally(job: EditedJob, position: int, report: Report) -> bytes
     frame, results = _correct_alone(job, position)
     source = open_upload(job.folder, job.limits)
     with results:
-        return encode_picture(render_preview(frame, source, results.main_maps[0], VideoOptions.edges), source)
+        refiner = load_refiner(results.is_tracked)
+        return encode_picture(render_preview(frame, source, results.main_maps[0], refiner), source)
 
 
 def close(folder: Path, report: Report | None = None) -> None:

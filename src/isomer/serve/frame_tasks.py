@@ -12,7 +12,6 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.media import OUTPUT_FORMATS, RenderOptions
 from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
@@ -20,8 +19,9 @@ from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps
 from isomer.results import Results
 from isomer.results.job import job_results
+from isomer.segment.edges import get_memory_length
 from isomer.serve.options import Limits
-from isomer.serve.preview import encode_picture, open_preview, render_preview
+from isomer.serve.preview import encode_picture, load_refiner, open_preview, render_preview
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
 from isomer.tracking.geometry import cell_at
@@ -34,9 +34,10 @@ _THUMBNAIL_HEIGHT = 72  # pixels
 def render_picture(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:
     """Return a picture of the preview with the masks as they are now, JPEG."""
     with shorten_paths(folder):
-        source, values = open_upload(folder, limits), select_maps(Results.open(job_results(folder)), options)[position]
+        source, results = open_upload(folder, limits), Results.open(job_results(folder))
+        values, refiner = select_maps(results, options)[position], load_refiner(results.is_tracked, options.edges)
         [frame] = open_preview(folder).frames({position})
-        return encode_picture(render_preview(frame, source, values, options.edges), source)
+        return encode_picture(render_preview(frame, source, values, refiner), source)
 
 
 def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:
@@ -45,10 +46,12 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
     with shorten_paths(folder), Results() as excerpt, warnings.catch_warnings():
         warnings.simplefilter("ignore")  # that this frame is empty
         source, maps = open_upload(folder, limits), select_maps(results, options)
-        start = position - position % MAX_KEY_DISTANCE  # the edges remember the frames from there on
+        start = position - position % get_memory_length(
+            results.is_tracked
+        )  # the edges remember the frames from there on
         for index in range(start, position + 1):
             excerpt.append(results.frame_times[index], maps[index])
-        excerpt.has_old_edges = results.has_old_edges
+        excerpt.has_old_edges, excerpt.is_tracked = results.has_old_edges, results.is_tracked
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
         frames = read_frames(source, start, position + 1)
         [frame] = deque(read_results(frames, excerpt, edges, keeps_network=True), maxlen=1)

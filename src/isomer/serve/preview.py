@@ -36,7 +36,9 @@ from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.video import open_h264
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
+from isomer.pipeline import select_maps
 from isomer.prefetch import Stages
+from isomer.results import Results
 from isomer.segment.edges import EdgeRefiner
 from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
 from isomer.serve.worker_process import Report
@@ -61,13 +63,15 @@ class _PreviewSource:
 
 
 @contextmanager
-def create_preview(folder: Path, source: Source) -> Iterator[Callable[[Frame, NDArray[np.uint8]], None]]:
+def create_preview(
+    folder: Path, source: Source, is_tracked: bool
+) -> Iterator[Callable[[Frame, NDArray[np.uint8]], None]]:
     """Yield a function that adds a frame with its map to the preview of a job; until the end it is a picture too."""
     times: list[float] = []
     checksums: list[int] = []
 
     def add(frame: Frame, values: NDArray[np.uint8]) -> None:
-        segmented = render_preview(frame, source, values, VideoOptions.edges)
+        segmented = render_preview(frame, source, values, load_refiner(is_tracked))
         writer.write(segmented)
         picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
         picture_path(folder, len(times) - _MAX_PICTURES).unlink(missing_ok=True)
@@ -82,19 +86,13 @@ def create_preview(folder: Path, source: Source) -> Iterator[Callable[[Frame, ND
         path.write_text(json.dumps({"times": times}), encoding="utf-8")
 
 
-def write_preview(path: Path, folder: Path, source: Source, maps: MapSequence, edges: str, report: Report) -> None:
-    """Write the preview of a job with other probability maps, times 255, or other edges."""
-    changed = _find_changed(folder, maps) if edges == VideoOptions.edges else range(len(maps))
-    open_preview(folder).write_changed(path, source, changed, maps.__getitem__, edges, report)
-
-
-def update_preview(folder: Path, source: Source, maps: MapSequence) -> None:
-    """Give the stored preview of a job its final maps, which may differ from those that it was created with."""
-    if changed := _find_changed(folder, maps):
-        preview = Preview(folder / PREVIEW_VIDEO)
-        with atomic_path(folder / PREVIEW_VIDEO) as path:
-            preview.write_changed(path, source, changed, maps.__getitem__, VideoOptions.edges, lambda *_: None)
-        (folder / CHECKSUMS).write_text(json.dumps([_checksum(values) for values in maps]), encoding="utf-8")
+def write_preview(
+    path: Path, folder: Path, source: Source, results: Results, options: VideoOptions, report: Report
+) -> None:
+    """Write the preview of a job with its corrections, with selected objects, or with other edges."""
+    maps, refiner = select_maps(results, options), load_refiner(results.is_tracked, options.edges)
+    changed = _find_changed(folder, maps) if options.edges == VideoOptions.edges else range(len(maps))
+    open_preview(folder).write_changed(path, source, changed, maps.__getitem__, refiner, report)
 
 
 def _find_changed(folder: Path, maps: MapSequence) -> set[int]:
@@ -151,14 +149,20 @@ def preview_size(source: Source) -> tuple[int, int]:
     return max(2, round(width * scale / 2) * 2), max(2, round(height * scale / 2) * 2)
 
 
-def render_preview(frame: Frame, source: Source, values: NDArray[np.uint8], edges: str) -> SegmentedFrame:
-    """Return a segmented frame of the preview's size, with refined edges unless they are `map`, never a matte."""
+def render_preview(
+    frame: Frame, source: Source, values: NDArray[np.uint8], refine_edges: EdgeRefiner
+) -> SegmentedFrame:
+    """Return a segmented frame of the preview's size."""
     image = _resize(frame.image, preview_size(source))
-    refine_edges = _get_refiner("map" if edges == "map" else "refined")
     return refine_edges(frame.replace(image=image, load_image16=None), values)
 
 
-_get_refiner = cache(EdgeRefiner)
+def load_refiner(is_tracked: bool, edges: str = VideoOptions.edges) -> EdgeRefiner:
+    """Return the refiner of previews: their edges are refined unless they are `map`, and never a matte."""
+    return _load_refiner("map" if edges == "map" else "refined", is_tracked=is_tracked)
+
+
+_load_refiner = cache(EdgeRefiner)
 
 
 class Preview:
@@ -185,14 +189,14 @@ class Preview:
         source: Source,
         changed: Collection[int],
         get_map: Callable[[int], NDArray[np.uint8]],
-        edges: str,
+        refiner: EdgeRefiner,
         report: Callable[[int, int], object],
     ) -> None:
         """Write the preview with other probability maps, times 255, at the changed positions."""
 
         def render(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
             if frame.index in changed:
-                return render_preview(frame, source, get_map(frame.index), edges)
+                return render_preview(frame, source, get_map(frame.index), refiner)
             return SegmentedFrame.from_frame(frame, probability_from_uint8(values))
 
         output = _create_format(source, has_audio=False)

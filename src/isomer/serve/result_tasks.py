@@ -70,7 +70,7 @@ def write_result(
         if request.kind in OUTPUT_FORMATS:
             writer.write_output(quota, report)
         elif request.kind == PREVIEW:
-            write_preview(writer.path, folder, source, select_maps(results, options), options.edges, report)
+            write_preview(writer.path, folder, source, results, options, report)
         elif request.kind == OBJECTS:
             writer.write_objects()
         elif request.kind == TIMELINE:

@@ -35,7 +35,7 @@ from isomer.segment.stream import Stream
 from isomer.serve.jobs import PROJECT_FILES
 from isomer.serve.old_jobs import migrate_results
 from isomer.serve.options import Limits
-from isomer.serve.preview import create_preview, update_preview
+from isomer.serve.preview import create_preview
 from isomer.serve.projects import check_project, import_project
 from isomer.serve.source import LimitedFrames, check_upload, check_video, open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
@@ -99,7 +99,7 @@ def segment(
         def advance(done: float) -> None:
             report(len(results), total, min(_MAX_PROGRESS, done / total) if total else 0.0)
 
-        with create_preview(folder, source) as add_to_preview:
+        with create_preview(folder, source, options.preset_values.tracking > 0) as add_to_preview:
 
             def show(frame: Frame) -> None:
                 add_to_preview(frame, results.main_maps[len(results) - 1])
@@ -107,7 +107,6 @@ def segment(
             fill_results(
                 LimitedFrames(source, limits), results, options, stream or _load_stream(options), show, advance
             )
-        update_preview(folder, source, results.main_maps)
     warning = next((str(item.message) for item in caught if issubclass(item.category, UserWarning)), None)
     return JobSummary(len(results), *source.size, float(source.fps), warning)
 
@@ -131,9 +130,9 @@ def upgrade(folder: Path, corrections: list[dict[str, Any]], threshold: float, l
 
 def _write_preview(folder: Path, source: FrameSource, report: Report) -> int:
     """Write the preview of a job whose results were not computed here; return the number of frames."""
-    maps = Results.open(job_results(folder)).at_step(0).main_maps
-    count = 0
-    with create_preview(folder, source) as add_to_preview:
+    results = Results.open(job_results(folder))
+    maps, count = results.at_step(0).main_maps, 0
+    with create_preview(folder, source, results.is_tracked) as add_to_preview:
         for count, (frame, values) in enumerate(zip(source, maps, strict=False), start=1):
             add_to_preview(frame, values)
             report(0, len(maps), _MAX_PROGRESS * count / len(maps))

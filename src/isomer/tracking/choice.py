@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Sequence
-from enum import IntEnum
+from enum import Enum, auto
 from typing import NamedTuple
 
 import numpy as np
 
 from isomer.errors import ArgumentError, ArgumentWarning
 from isomer.tracking.geometry import overlap
-from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
-from isomer.tracking.things import FURNITURE, LIVING, Thing, kind_of
+from isomer.tracking.things import FURNITURE, LIVING, RIDDEN, Thing, is_ridden, kind_of
 
-_RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
-_MAX_THINGS = 12  # bystanders of a shot, and things of a name in it; tracking each takes as long as the main thing
+_MAX_THINGS = 12  # bystanders of a shot, and things of a name in it; each adds to the time of tracking
 
 
 class Wish(NamedTuple):
@@ -27,20 +25,22 @@ class Wish(NamedTuple):
         drop: Names of the things to leave out.
         needs_main: Whether outputs show the main things.
         needs_bystanders: Whether they may show others that have no name in `keep`.
+        has_proposer: Whether a network will vote on which things are the main ones.
     """
 
     keep: frozenset[str] = frozenset()
     drop: frozenset[str] = frozenset()
     needs_main: bool = True
     needs_bystanders: bool = False
+    has_proposer: bool = True
 
 
-class Role(IntEnum):
-    """Why a thing is chosen; IDs are given in this order."""
+class Role(Enum):
+    """What the tracker does with a thing."""
 
-    MAIN = 0
-    BYSTANDER = 1
-    NAMED = 2
+    MAIN = auto()  # it is tracked as a main object
+    WANTED = auto()  # it is tracked, and is a main object where the proposer's votes support it
+    OTHER = auto()  # it only gives its name to an object that has its box
 
 
 class Choice(NamedTuple):
@@ -48,7 +48,7 @@ class Choice(NamedTuple):
 
     Attributes:
         thing: The thing.
-        role: Why it is chosen.
+        role: What the tracker does with it.
         after: Position of the last frame before the thing's own in which another of its kind has its place, or -1.
         before: The same for the first such frame after them; None without one.
     """
@@ -57,11 +57,6 @@ class Choice(NamedTuple):
     role: Role
     after: int = -1
     before: int | None = None
-
-    @property
-    def is_tracked(self) -> bool:
-        """Whether it is still to be tracked; if not, it is an object of the stream."""
-        return not self.thing.object_id
 
 
 def choose(shots: Sequence[Sequence[Thing]], wish: Wish) -> list[list[Choice]]:
@@ -79,29 +74,20 @@ def choose(shots: Sequence[Sequence[Thing]], wish: Wish) -> list[list[Choice]]:
 
 
 def _choose_in_shot(things: Sequence[Thing], named: Sequence[Thing], wish: Wish) -> list[Choice]:
-    main = select_main(things) if wish.needs_main else []
-    bystanders = _select_bystanders(things, main) if wish.needs_bystanders else []
+    main = select_main(things) if wish.needs_main and not wish.has_proposer else []
+    wanted = [*named, *(_select_notable(things, main) if wish.needs_bystanders else [])]
     dropped = (thing for thing in things if thing.is_certain and thing.name in wish.drop)
-    named = [*named, *(thing for thing in dropped if any(_is_part(thing, whole) for whole in (*main, *named)))]
-    choices: list[Choice] = []
-    for role, group in zip(Role, (main, bystanders, named), strict=True):
-        for thing in group:
-            if all(thing is not choice.thing for choice in choices):
-                choices.append(Choice(thing, role, *_find_rivals(thing, things)))
-    return choices
+    wanted += [thing for thing in dropped if any(_is_part(thing, whole) for whole in (*main, *wanted))]
+    roles = dict.fromkeys(wanted, Role.WANTED if wish.needs_main else Role.MAIN) | dict.fromkeys(main, Role.MAIN)
+    known = (thing for thing in things if thing in roles or thing.is_certain)
+    return [Choice(thing, roles.get(thing, Role.OTHER), *_find_rivals(thing, things)) for thing in known]
 
 
 def select_main(things: Sequence[Thing]) -> list[Thing]:
-    """Return the most important thing, its peers, what these ride or show, and what else the stream has found."""
+    """Return the most important thing, its peers, and what these ride or show."""
     candidates = [thing for thing in things if thing.is_supported or kind_of(thing.name) in LIVING]
     candidates = candidates or [thing for thing in things if thing.is_certain]  # such as a train that fills the frame
-    detected = [thing for thing in candidates if thing.is_detected and (thing.is_certain or not thing.has_stream)]
-    if all(thing.has_stream and not thing.is_supported for thing in detected):  # then the stream knows better
-        detected = []
-    main = _add_companions(detected[0], detected[1:]) if detected else []
-    streamed = [thing for thing in things if thing.object_id and thing not in main]
-    # Of one that the detector's things are parts of, the rest stays where it is large and certain.
-    return main + [thing for thing in streamed if not any(_is_part(part, thing) for part in main)]
+    return _add_companions(candidates[0], candidates[1:]) if candidates else []
 
 
 def _add_companions(first: Thing, others: Sequence[Thing]) -> list[Thing]:
@@ -141,21 +127,16 @@ def _is_shown(thing: Thing, first: Thing) -> bool:
 def _ride_together(thing: Thing, other: Thing) -> bool:
     """Whether one is a person, and the other what this person rides."""
     person, item = (thing, other) if thing.name == "person" else (other, thing)
-    if person.name != "person" or item.name not in _RIDDEN or not (thing.is_certain and _accompanies(thing, other)):
+    if person.name != "person" or item.name not in RIDDEN or not (thing.is_certain and _accompanies(thing, other)):
         return False
-    return bool(np.mean([_is_ridden(box, body) for box, body in item.pair_boxes(person)]) >= 0.5)
+    return bool(np.mean([is_ridden(box, body) for box, body in item.pair_boxes(person)]) >= 0.5)
 
 
 def _accompanies(thing: Thing, other: Thing) -> bool:
     return 2 * len(thing.pair_boxes(other)) >= len(other.sightings)
 
 
-def _is_ridden(box: Box, body: Box) -> bool:
-    is_above = body[1] < box[1] and box[0] < body[0] + body[2] / 2 < box[0] + box[2]
-    return is_above and overlap(box, body) > 0
-
-
-def _select_bystanders(things: Sequence[Thing], main: Sequence[Thing]) -> list[Thing]:
+def _select_notable(things: Sequence[Thing], main: Sequence[Thing]) -> list[Thing]:
     """Return the people, animals and vehicles beside the main things that users may want to select."""
     others = (thing for thing in things if thing not in main and thing.is_certain)
     notable = (thing for thing in others if thing.prominence >= RULES.bystander * things[0].prominence)

@@ -48,6 +48,11 @@ def overlap(box: Box, other: Box) -> float:
     return float(np.prod([max(side, 0) for side in sides])) / max(box[2] * box[3], 1e-9)
 
 
+def compare_boxes(box: Box, other: Box) -> float:
+    """Return the fraction of the larger of two boxes that both have in common."""
+    return min(overlap(box, other), overlap(other, box))
+
+
 def distance_to(mask: Mask) -> NDArray[np.float32]:
     """Return the distance of each pixel to a mask, in pixels."""
     return np.asarray(cv2.distanceTransform((~mask).view(np.uint8), cv2.DIST_L2, 3), np.float32)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise
 
 import numpy as np
 
 from isomer.flow.own_motion import measure_motion_against_surroundings
 from isomer.masks import Mask, Probability
-from isomer.tracking.geometry import contact, coverage, subtract
-from isomer.tracking.outline import find_core, outline_objects
+from isomer.networks.detector import Detect
+from isomer.tracking.geometry import contact, coverage, draw_box, subtract
+from isomer.tracking.outline import find_core, outline_objects, select_shown
 from isomer.tracking.rules import RULES, TRACKING
+from isomer.tracking.things import list_beings
 from isomer.tracking.tracks import KeyFrameTracker, Track
 from isomer.tracking.votes import Votes
 
@@ -31,6 +33,7 @@ class ObjectGroup:
         tracker: Tracks the objects.
         select: Returns the part of a proposer's map that is about this group.
         in_front: The group whose objects are none of this one.
+        detect: Finds people and animals for first outlines; None for no detector.
 
     Attributes:
         tracker: The same tracker.
@@ -43,10 +46,11 @@ class ObjectGroup:
         tracker: KeyFrameTracker,
         select: Callable[[Probability], Probability] = lambda probability: probability,
         in_front: ObjectGroup | None = None,
+        detect: Detect | None = None,
     ) -> None:
         self.tracks: list[Track] = []
         self.votes = Votes(tracker.frames)
-        self.tracker, self._select, self._in_front = tracker, select, in_front
+        self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
         self._is_chosen = False  # whether the shot has had an object
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
@@ -55,7 +59,7 @@ class ObjectGroup:
         """Track the objects into the next key frame. One that was gone returns only where the proposer shows it."""
         self.tracker.advance(self.tracks, source, target)
         for track in self.tracks:
-            has_returned = target in track.logits and source not in track.logits
+            has_returned = target in track.logits and source not in track.logits and track.name is None
             if has_returned and coverage(self.votes[target] > 0.5, track.logits[target] > 0) < TRACKING.min_support:
                 track.forget(lambda position: position == target)
 
@@ -67,15 +71,51 @@ class ObjectGroup:
         """
         if self.tracks:
             self.votes.collect(2 * TRACKING.vote_interval)
-            if not is_end and self._agrees(self._read_votes()):
+            if not is_end and self._agrees(self.read_votes()):
                 return
         self.votes.collect(TRACKING.vote_interval)
-        shown = self._read_votes()
-        self.tracks = [track for track in self.tracks if self._stays(track, shown)]
+        shown = self.read_votes()
+        for track in self.tracks:
+            if not self._stays(track, shown):
+                self._end(track, shown)
+        self.tracks = [track for track in self.tracks if track.logits]
         for _ in range(_ROUNDS):
-            if len(self.tracks) >= TRACKING.max_objects or not self._begin_objects(is_end):
+            if self._count_voted() >= TRACKING.max_objects or not self._begin_objects(is_end):
                 break
         self._is_chosen |= bool(self.tracks)
+
+    def trace(self, tracks: Sequence[Track], position: int) -> None:
+        """Track new objects from their key frame into all others that wait, back and forth."""
+        tracker, keys = self.tracker, self.votes.keys
+        for walk in keys[keys.index(position) :], keys[keys.index(position) :: -1]:
+            for source, target in pairwise(walk):
+                tracker.advance(tracks, source, target, tracker.unite(self.tracks, target) > 0.5, is_known=True)
+
+    def add(self, track: Track) -> Track:
+        """Keep a new object, which replaces its own parts from its first frame on.
+
+        Returns:
+            Its track, which is that of the oldest part if it has any, so that the ID stays.
+        """
+        masks = track.read_masks(self.votes.keys)
+        alike = (other for other in self.tracks if other.name in (None, track.name))
+        parts = [other for other in alike if _is_covered(other.read_masks(masks), masks)]
+        for part in parts:
+            part.forget(lambda position: position >= min(masks))
+        if not parts:
+            self.tracks.append(track)
+            return track
+        oldest = parts[0]
+        oldest.reference, oldest.name = track.reference, track.name
+        oldest.logits, oldest.memories = oldest.logits | track.logits, oldest.memories | track.memories
+        return oldest
+
+    def measure_support(self, track: Track) -> float | None:
+        """Return the fraction of an object that the votes so far show; None if they lack it or show nothing."""
+        shown = self.read_votes()
+        masks = track.read_masks(shown)
+        is_known = masks and any(mask.any() for mask in shown.values())
+        return _count_common(masks, shown) / max(_count_common(masks, masks), 1) if is_known else None
 
     def forget_before(self, position: int) -> None:
         """Free what it has of earlier frames."""
@@ -85,8 +125,12 @@ class ObjectGroup:
         for track in self.tracks:
             track.forget(lambda n: n < position)
 
-    def _read_votes(self) -> dict[int, Mask]:
+    def read_votes(self) -> dict[int, Mask]:
+        """Return the masks of this group's part of the votes so far, by position."""
         return {position: self._select(self.votes[position]) > 0.5 for position in self.votes.positions}
+
+    def _count_voted(self) -> int:
+        return sum(track.name is None for track in self.tracks)
 
     def _unite(self, position: int) -> Mask:
         """Return the pixels of this group's objects in a key frame, and of those in front."""
@@ -100,16 +144,25 @@ class ObjectGroup:
 
     def _stays(self, track: Track, shown: Mapping[int, Mask]) -> bool:
         """Whether an object goes on. Votes that show nothing at all leave it: somebody may just have come to rest."""
-        masks = _read_masks(track, shown)
+        masks = track.read_masks(shown)
+        if track.name is not None:
+            return bool(track.logits)
         if self._in_front and _is_covered(masks, {n: self._in_front._unite(n) for n in masks}):
             return False
         if not masks or not any(mask.any() for mask in shown.values()):
             return bool(track.logits)
         return _count_common(masks, shown) >= TRACKING.lost_support * _count_common(masks, masks)
 
+    def _end(self, track: Track, shown: Mapping[int, Mask]) -> None:
+        """End an object after the last vote that supports it: SAM 2 may have gone over to another only then."""
+        masks = track.read_masks(shown)
+        own = {n: shown[n] & ~self._in_front._unite(n) for n in masks} if self._in_front else shown
+        last = max((n for n, mask in masks.items() if coverage(own[n], mask) >= TRACKING.min_support), default=-1)
+        track.forget(lambda position: position > last)
+
     def _begin_objects(self, is_end: bool) -> bool:
         """Outline what the votes show and no object explains, and keep what they support; False if there is nothing."""
-        shown = self._read_votes()
+        shown = self.read_votes()
         drawn = {n: self._unite(n) for n in shown}
         free = {n: subtract(shown[n], drawn[n] | self._refused.get(n, False)) for n in shown}
         areas = [np.count_nonzero(drawn[n] | shown[n]) for n in shown]
@@ -127,7 +180,7 @@ class ObjectGroup:
         if len(new) < needed_votes:
             if is_large:  # somebody who hurries through needs the votes of more frames
                 self.votes.collect_beside(new[-1])
-            return len(self._read_votes()) > len(shown)
+            return len(self.read_votes()) > len(shown)
         if not (is_large or (is_steady and self.votes.keys[-1] >= self._next_try)):
             return False
         if self._is_chosen:
@@ -136,12 +189,12 @@ class ObjectGroup:
         position = new[int(_CLEAR * (len(new) - 1) + 0.5)]
         is_kept = False
         for track in self._track_new(position, drawn[position], total_area):
-            masks = _read_masks(track, shown)
+            masks = track.read_masks(shown)
             added = _count_common(masks, {n: ~drawn[n] for n in masks})
             needed = max(TRACKING.min_support * added, TRACKING.min_area * total_area / 2 * len(masks))
             is_confirmed = len(masks) >= needed_votes and _count_common(masks, free) > needed
             if is_confirmed and not self._is_scenery(masks, drawn):
-                self._add(track, position, masks)
+                self._add_voted(track, position, masks)
                 is_kept = True
         if not is_kept:
             self._refused |= {n: self._refused.get(n, False) | cores[n] for n in shown}
@@ -160,11 +213,10 @@ class ObjectGroup:
                 votes.append(is_carried and not contact(mask, drawn[position]))
         return bool(2 * sum(votes) > len(votes))
 
-    def _add(self, track: Track, position: int, masks: Mapping[int, Mask]) -> None:
-        """Keep a new object. It replaces its own parts; if it is a part itself, its whole goes on with it."""
-        self.tracks = [other for other in self.tracks if not _is_covered(_read_masks(other, masks), masks)]
+    def _add_voted(self, track: Track, position: int, masks: Mapping[int, Mask]) -> None:
+        """Keep a new object of the votes. If it is a part of another, that one goes on with it."""
         for whole in self.tracks:
-            others = _read_masks(whole, masks)
+            others = whole.read_masks(masks)
             if len(others) == len(masks) and all(_is_attached(masks[n], others[n]) for n in masks):
                 whole.logits |= {
                     n: np.logaddexp(whole.logits[n], track.logits[n]) for n in track.logits if n in whole.logits
@@ -173,26 +225,23 @@ class ObjectGroup:
                 whole.reference = self.tracker.begin(position, whole.logits[position], around).reference
                 whole.memories.clear()
                 return
-        self.tracks.append(track)
+        self.add(track)
 
     def _track_new(self, position: int, drawn: Mask, total_area: float) -> list[Track]:
         """Outline new objects in one key frame, and track them into all others that wait, back and forth."""
-        tracker, keys = self.tracker, self.votes.keys
+        tracker = self.tracker
         shown = self._select(self.votes.average(position)) > 0.5
         free = subtract(shown, drawn | self._refused.get(position, False))
-        around = free if self._in_front else shown | drawn
-        outlines = outline_objects(tracker.close_up(position, around, is_finer=True), shown | drawn, free, total_area)
+        detections = self._detect(tracker.frames.image(position)) if self._detect else []
+        beings = select_shown(list_beings(detections), free, total_area)
+        boxes = (draw_box(box, free.shape) for being in beings for box in being)
+        around = np.any([free if self._in_front else shown | drawn, *boxes], 0)
+        close_up = tracker.close_up(position, around, is_finer=True)
+        outlines = outline_objects(close_up, shown | drawn, free, total_area, beings)
         tracks = [tracker.begin(position, logits, around) for logits in outlines]
-        del tracks[TRACKING.max_objects - len(self.tracks) :]
-        for walk in keys[keys.index(position) :], keys[keys.index(position) :: -1]:
-            for source, target in pairwise(walk):
-                tracker.advance(tracks, source, target, tracker.unite(self.tracks, target) > 0.5, is_known=True)
+        del tracks[TRACKING.max_objects - self._count_voted() :]
+        self.trace(tracks, position)
         return tracks
-
-
-def _read_masks(track: Track, positions: Iterable[int]) -> dict[int, Mask]:
-    """Return an object's masks by position, in those of some key frames in which it is visible."""
-    return {position: track.logits[position] > 0 for position in positions if position in track.logits}
 
 
 def _count_common(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> int:

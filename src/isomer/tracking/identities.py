@@ -17,9 +17,14 @@ _MIN_LIKENESS = 0.66  # fraction of two histograms that is the same if they are 
 
 
 class Identities:
-    """Gives the tracks of one video their IDs, from 1 in order of appearance."""
+    """Gives the tracks of one video their IDs, from 1 in order of appearance.
+
+    Attributes:
+        names: Names of the objects that have one, by ID.
+    """
 
     def __init__(self) -> None:
+        self.names: dict[int, str] = {}
         self._ids: dict[Track, int] = {}
         self._colors: dict[int, ColorHistogram] = {}  # by ID; the one that was used longest ago comes first
 
@@ -37,20 +42,22 @@ class Identities:
         new = {track: _find_largest_mask(track) for track in visible if track not in self._ids}
         for track, (position, mask) in sorted(new.items(), key=lambda item: -np.count_nonzero(item[1][1])):
             colors = normalize_counts(count_colors(quantize_colors(read_image(position), mask.shape)[mask]))
-            object_id = self._ids[track] = self._find_id(colors)
+            object_id = self._ids[track] = self._find_id(colors, track.name)
             self._colors.pop(object_id, None)
             self._colors[object_id] = colors
+        self.names = self.names | {self._ids[track]: track.name for track in visible if track.name}
         return [self._ids[track] for track in visible]
 
-    def _find_id(self, colors: ColorHistogram) -> int:
+    def _find_id(self, colors: ColorHistogram, name: str | None) -> int:
         taken = self._ids.values()
         free = {n: float(np.minimum(colors, known).sum()) for n, known in self._colors.items() if n not in taken}
-        if free and max(free.values()) >= _MIN_LIKENESS:
-            return max(free, key=free.__getitem__)
+        same = [n for n in free if not name or self.names.get(n, name) == name]
+        if alike := [n for n in same if free[n] >= _MIN_LIKENESS]:
+            return max(alike, key=free.__getitem__)
         if len(self._colors) < MAX_ID:
             return len(self._colors) + 1
         warnings.warn(f"more than {MAX_ID} objects, so some share an ID; choose a part (start, end)", stacklevel=2)
-        return next(iter(free))
+        return next(iter(same or free))
 
 
 def _find_largest_mask(track: Track) -> tuple[int, Mask]:

@@ -1,24 +1,31 @@
-"""The first outline of the objects that a map shows: one whole object at a time, as a click finds it."""
+"""The first outline of the objects that a map or a box shows: one whole object at a time, as a click finds it."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 import numpy as np
 
 from isomer.masks import Logits, Mask, iou
-from isomer.tracking.close_up import CERTAIN, CloseUp
+from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp
 from isomer.tracking.geometry import (
     box_around,
     coverage,
+    depth_in,
+    draw_box,
     largest_region,
     remove_thin,
     spread_points,
     subtract,
 )
+from isomer.tracking.prompt import Box, Point
 from isomer.tracking.rules import RULES, TRACKING
 from isomer.tracking.wholes import Proposals, Whole
 
 _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
 _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
+_MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
+_MAX_TAKEN = 0.7  # fraction of one that other objects may have
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
 
 
@@ -27,7 +34,19 @@ def find_core(mask: Mask, total_area: float) -> Mask:
     return largest_region(remove_thin(mask, min(_FRINGE * np.hypot(*mask.shape), _SMALL_FRINGE * total_area**0.5)))
 
 
-def outline_objects(close_up: CloseUp, shown: Mask, free: Mask, total_area: float) -> list[Logits]:
+def select_shown(beings: Sequence[Sequence[Box]], free: Mask, total_area: float) -> list[Sequence[Box]]:
+    """Return those of `isomer.tracking.things.list_beings` whose first box has enough of a map for a new object."""
+    boxes = (draw_box(being[0], free.shape) for being in beings)
+    return [
+        being
+        for being, box in zip(beings, boxes, strict=True)
+        if np.count_nonzero(box & free) > max(_MIN_FILL * np.count_nonzero(box), TRACKING.min_area * total_area)
+    ]
+
+
+def outline_objects(
+    close_up: CloseUp, shown: Mask, free: Mask, total_area: float, beings: Sequence[Sequence[Box]] = ()
+) -> list[Logits]:
     """Return the logits of the objects that explain a part of a map.
 
     Args:
@@ -35,9 +54,15 @@ def outline_objects(close_up: CloseUp, shown: Mask, free: Mask, total_area: floa
         shown: Mask of the map.
         free: The part of it that no object explains yet.
         total_area: Usual area of all objects in pixels.
+        beings: Result of `select_shown`. These come first, and bring what they ride even if the map lacks it.
     """
     objects: list[Logits] = []
     min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
+    for box, *ridden in beings:
+        logits = outline_box(close_up, box)
+        if coverage(free, (logits > 0) & ~taken) > TRACKING.min_support and coverage(taken, logits > 0) < _MAX_TAKEN:
+            objects.append(np.max([logits, *(outline_box(close_up, item) for item in ridden)], 0))
+            free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
     for _ in range(TRACKING.max_objects):
         if np.count_nonzero(region := find_core(free, total_area)) <= min_area / 2:
             break
@@ -65,3 +90,27 @@ def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:
 
     wholes = proposals.rank(candidates) + proposals.rank(proposals.redraw_best(candidates))
     return max(wholes, key=rate).candidate.logits
+
+
+def outline_box(close_up: CloseUp, box: Box, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> Logits:
+    """Return the logits of the object in a box, perhaps with points on it and off it."""
+    candidates = close_up.decode(add, remove, box)
+    if not add:  # without a point, SAM 2 may be undecided about the content of a box
+        x, y, width, height = box
+        candidates += close_up.decode([(x + width / 2, y + height / 2)], remove, box)
+    inside = draw_box(box, candidates[0].logits.shape)
+    best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
+    is_inverse = not add and _is_backdrop(best.mask, inside)
+    return np.where(inside, -best.logits if is_inverse else best.logits, -CERTAIN)
+
+
+def _rate_in_box(candidate: Candidate, box: Mask) -> float:
+    """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
+    fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
+    return candidate.quality + 2 * fit + 2 * candidate.stability
+
+
+def _is_backdrop(mask: Mask, box: Mask) -> bool:
+    """Whether a mask has the rim of a box but not its middle: a plain wall fills a loose box better than a portrait."""
+    depth = depth_in(box)
+    return coverage(mask, box & (depth < 2)) > 0.5 > coverage(mask, depth > depth.max() / 2)

@@ -7,17 +7,15 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 import numpy as np
 
 from isomer.flow.shot import Shot
-from isomer.masks import iou, to_probability
+from isomer.masks import iou
 from isomer.results import Results
 from isomer.tracking.layers import Layers
 from isomer.tracking.prompt import Effect, Prompt
-from isomer.tracking.shots import CENSUS
-from isomer.tracking.things import Thing
-from isomer.tracking.tracker import Tracker
 
 Proposer = Callable[[Shot, Results], Iterable[Prompt]]
 """Function from a shot and the results of its video to prompts, for any objects and frames of the shot."""
 
+_CENSUS = 48  # stored maps of a shot that stand for all, so that a long one takes no longer to judge
 _PROMPTS = 4  # rough ones of an object in a shot; the tracker begins at one that the others confirm
 
 
@@ -32,21 +30,10 @@ def propose_from_maps(shot: Shot, results: Results, ids: Collection[int] | None 
     keys = shot.key_positions  # the tracker needs their features in any case
     count = min(_PROMPTS, len(keys))
     for part in np.array_split(keys, count):
-        samples = part[:: -(-len(keys) // CENSUS)].tolist()
+        samples = part[:: -(-len(keys) // _CENSUS)].tolist()
         frames = {n: Layers(results, n, results.labels[n].shape) for n in samples}
         for object_id in [obj.id for obj in results.objects.objects] if ids is None else ids:
             maps = {position: layers.probability_of(object_id) for position, layers in frames.items()}
             position, rough = max(maps.items(), key=lambda item: iou(item[1] > 0.8, item[1] > 0.2))
             if (rough > 0.5).any():
                 yield Prompt(position, object_id, rough=rough, effect=Effect.REDRAW)
-
-
-def propose_thing(tracker: Tracker, thing: Thing, object_id: int) -> Iterator[list[Prompt]]:
-    """Yield prompts for a thing until some work: rough ones that must confirm each other, then its best box."""
-    count = min(len(thing.sightings), _PROMPTS)
-    sightings = [thing.sightings[n] for n in np.linspace(0, len(thing.sightings) - 1, count).round().astype(int)]
-    sightings.sort(key=lambda sighting: -sighting.weight)
-    boxes = [Prompt(sighting.position, object_id, box=sighting.detection.box) for sighting in sightings]
-    if len(boxes) > 1:
-        yield [Prompt(box.position, object_id, rough=to_probability(tracker.segment(box))) for box in boxes]
-    yield boxes[:1]

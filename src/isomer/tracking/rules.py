@@ -69,9 +69,14 @@ class TrackingRules:
     # fraction of the diagonal, or an area as a fraction of that of the objects
     max_gap_thickness: float = 0.025
     max_gap_area: float = 0.15
-    # time that the tracker gets with each frame, and the most that it can save up, in runs of SAM 2's encoder
-    allowance: float = 0.15
-    max_savings: float = 24
+    # disagreement, as a fraction of those limits, up to which the next key frame may be left out
+    calm_gap: float = 0.4
+    # the same that a key frame is worth where much of the picture moves
+    motion_urgency: float = 1.5
+    # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
+    # runs of SAM 2's encoder
+    allowance: float = 3
+    max_savings: float = 48
 
 
 TRACKING = TrackingRules()

@@ -366,7 +366,7 @@ class Session:
 
     @cached_property
     def _frame_shape(self) -> tuple[int, ...]:
-        return next(iter(read_images(self._frames, self.results, range(1)))).shape[:2]
+        return next(iter(read_images(self._frames, self.results.frame_times, range(1)))).shape[:2]
 
     def _position_of(self, index: int) -> int:
         if index not in self._positions:
@@ -377,7 +377,9 @@ class Session:
     def _open_tracker(self, position: int) -> Tracker:
         if self._tracker is None or position not in self._tracker.shot.positions:
             shot = Shot(
-                partial(read_images, self._frames, self.results), self.results.shot_at(position), self._key_interval
+                partial(read_images, self._frames, self.results.frame_times),
+                self.results.shot_at(position),
+                self._key_interval,
             )
             self._tracker = Tracker(load_sam2(self._runtime), shot)
         return self._tracker

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from itertools import starmap
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby, starmap
+from operator import itemgetter
 from typing import cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
-from isomer.flow.cuts import split_into_shots
+from isomer.flow.cuts import is_blank, split_into_shots
 from isomer.media import Frame
 from isomer.media.frame import read_frames
 from isomer.objects.tracked_object import FrameTime, LazyMaps
@@ -19,15 +20,12 @@ from isomer.results import Results
 
 AnyFrames = Iterable[Frame] | Iterable[NDArray[np.uint8]]
 
-CENSUS = 48
-"""Number of a shot's stored maps that stand for all, so that a long one takes no longer to judge."""
 
-
-def read_images(frames: AnyFrames, results: Results, positions: range) -> Iterator[NDArray[np.uint8]]:
-    """Return the RGB images of some positions of the results, without reading those before if the frames can seek."""
+def read_images(frames: AnyFrames, times: Sequence[FrameTime], positions: range) -> Iterator[NDArray[np.uint8]]:
+    """Return the RGB images of some positions, without reading those before if the frames can seek."""
     if hasattr(frames, "__getitem__"):
         return (_to_frame(position, frames[position]).image for position in positions)
-    first, last = (results.frame_times[positions[end]].index for end in (0, -1))
+    first, last = (times[positions[end]].index for end in (0, -1))
     return (frame.image for frame in read_frames(cast("Iterable[Frame]", frames), first, last + 1))
 
 
@@ -41,7 +39,8 @@ def _to_frame(position: int, item: Frame | NDArray[np.uint8]) -> Frame:
 
 
 def store_empty_frames(frames: AnyFrames, results: Results) -> None:
-    """Fill empty results with frames that have no objects, and with their cuts."""
+    """Fill empty results with frames that have no objects, and with their cuts; the tracker will draw all maps."""
+    results.is_tracked = True
     shapes = set()
     cuts: list[int] = []
     for shot, position, frame in split_into_shots(starmap(_to_frame, enumerate(frames))):
@@ -55,3 +54,17 @@ def store_empty_frames(frames: AnyFrames, results: Results) -> None:
     if not shapes:
         raise InputError("frames: none; pass at least one")
     results.set_objects(VideoObjects([], results.frame_times, LazyMaps(len(results), lambda _: empty)), cuts)
+
+
+def list_shots(frames: Iterable[Frame]) -> tuple[list[FrameTime], list[range]]:
+    """Return the times of all frames, and the positions of each shot. As in tracking, a blank frame ends a shot."""
+    times: list[FrameTime] = []
+
+    def read_shot(item: tuple[int, int, Frame]) -> int | None:
+        shot, _, frame = item
+        times.append(FrameTime(frame.index, frame.time))
+        return None if is_blank(frame.decoded) else shot
+
+    runs = groupby(enumerate(map(read_shot, split_into_shots(frames))), itemgetter(1))
+    shots = [[position for position, _ in run] for shot, run in runs if shot is not None]
+    return times, [range(positions[0], positions[-1] + 1) for positions in shots]

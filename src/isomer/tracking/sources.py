@@ -1,4 +1,4 @@
-"""The sources of things: the stream's objects, the detector's boxes, and what DINOv2 finds salient."""
+"""The sources of things: the detector's boxes, and what DINOv2 finds salient."""
 
 from __future__ import annotations
 
@@ -12,67 +12,39 @@ from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, iou
-from isomer.media.labels import resize_labels
-from isomer.networks.detector import Detection
-from isomer.results import Results
+from isomer.networks.detector import Detect, Detection
 from isomer.tracking.geometry import box_around, coverage, draw_box, overlap, spread_points, subtract
 from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
-from isomer.tracking.shots import CENSUS
-from isomer.tracking.things import CENTER, FURNITURE, UNKNOWN, Sighting, Thing, is_same_box, kind_of
+from isomer.tracking.things import CENTER, FURNITURE, UNKNOWN, Sighting, Thing, kind_of, remove_repetitions
 from isomer.tracking.tracker import Tracker
 from isomer.tracking.wholes import Proposals
 
-Detect = Callable[[NDArray[np.uint8]], list[Detection]]
 Salience = Callable[[NDArray[np.uint8]], Probability]
 
 
 def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
     """Return the positions of the frames in which things are sought: the middles of equal parts of a shot."""
-    count = min(max(len(positions) // interval, fewest), len(positions))
+    count = min(max(-(-len(positions) // interval), fewest), len(positions))
     return [positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count)]
 
 
-def find_main_ids(results: Results, shot: range) -> list[int]:
-    """Return the IDs of the stream's main objects in a shot, the largest first; not small ones that come and go."""
-    positions = sample_positions(shot, len(shot), CENSUS)
-    areas = np.array([np.bincount(results.labels[n][_read_main_mask(results, n)], minlength=256) for n in positions])
-    areas[:, 0] = 0
-    total, is_steady = areas.sum(0), (areas > 0).mean(0) >= RULES.certainty
-    is_main = total > np.where(is_steady, RULES.bystander, RULES.peer) * total.max()
-    return [int(n) for n in np.argsort(-total, kind="stable") if is_main[n]]
-
-
-def list_stream_things(results: Results, positions: Sequence[int]) -> list[Thing]:
-    """Return the stream's main objects in some frames of a shot, the largest first."""
-    things = []
-    for object_id in find_main_ids(results, results.shot_at(positions[0])):
-        boxes = {n: box_around(mask) for n in positions if (mask := results.labels[n] == object_id).any()}
-        sightings = [Sighting(n, Detection(box, {UNKNOWN: 1}), support=1, has_stream=True) for n, box in boxes.items()]
-        things += [Thing(sightings, object_id, is_detected=False)] if sightings else []
-    return things
-
-
-def detect_in_frame(tracker: Tracker, position: int, detect: Detect, evidence: Results | Salience) -> list[Sighting]:
-    """Return the detector's things in a frame; with salience in place of the stream's results, an unknown one too."""
+def detect_in_frame(
+    tracker: Tracker, position: int, detect: Detect, measure_salience: Salience | None = None
+) -> list[Sighting]:
+    """Return the detector's things in a frame; with salience an unknown one too."""
     shot = tracker.shot
     image, other = shot.image(position), shot.image(_find_neighbor(shot, position))
     moving, difference = find_own_motion(image, other), cv2.cvtColor(cv2.absdiff(image, other), cv2.COLOR_RGB2GRAY)
-    detections: list[Detection] = []
-    for detection in detect(image):
-        if not any(_is_repetition(detection, earlier) for earlier in detections):
-            detections.append(detection)
-    if isinstance(evidence, Results):
-        main = _read_main_mask(evidence, position)
-    else:
-        salience = resize_map(evidence(image), *shot.map_shape(position))
-        main = salience > 0.5
+    detections = remove_repetitions(detect(image))
+    salience = resize_map(measure_salience(image), *shot.map_shape(position)) if measure_salience else None
+    if salience is not None:
         detections += _find_unknown(tracker, position, detections, salience)
 
     def describe(detection: Detection) -> Sighting:
         change = float(difference[draw_box(detection.box, difference.shape)].mean())
-        motion, support = _measure_motion(moving, detection.box), _measure_support(main, detection.box)
-        return Sighting(position, detection, motion, change, support, has_stream=isinstance(evidence, Results))
+        support = 1 if salience is None else _measure_support(salience > 0.5, detection.box)
+        return Sighting(position, detection, _measure_motion(moving, detection.box), change, support)
 
     return list(map(describe, detections))
 
@@ -91,16 +63,6 @@ def is_named_again(thing: Thing, shot: Shot, detect: Detect) -> bool:
 
 def _find_neighbor(shot: Shot, position: int) -> int:
     return next(n for n in (position + 2, position - 2, position + 1, position - 1, position) if n in shot.positions)
-
-
-def _read_main_mask(results: Results, position: int) -> Mask:
-    return resize_labels(results.main_maps[position], results.labels[position].shape) >= 255 * results.threshold
-
-
-def _is_repetition(detection: Detection, other: Detection) -> bool:
-    is_inside = max(overlap(detection.box, other.box), overlap(other.box, detection.box)) > RULES.same_mask
-    is_same = is_same_box(detection.box, other.box) or (is_inside and detection.score < RULES.proof)
-    return is_same and kind_of(detection.name) == kind_of(other.name)
 
 
 def _measure_motion(moving: Mask, box: Box) -> float:

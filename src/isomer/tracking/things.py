@@ -1,4 +1,4 @@
-"""Things: the candidates of a shot with their evidence, whichever source has found them."""
+"""Things: what the detector has found in the sampled frames of a shot, with the evidence for each."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import NamedTuple
 import numpy as np
 
 from isomer.networks.detector import Detection
-from isomer.tracking.geometry import overlap
+from isomer.tracking.geometry import compare_boxes, overlap
 from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
 
@@ -22,6 +22,7 @@ CENTER: Box = (0.25, 0.2, 0.5, 0.6)
 ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
 VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
 FURNITURE = {"bench", "chair", "couch", "bed", "dining table", "toilet", "sink", "oven", "refrigerator", "tv"}
+RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
 LIVING = "person", "animal"
 """Kinds that a video is likely about even if they rest."""
 
@@ -33,8 +34,7 @@ class Sighting(NamedTuple):
     detection: Detection
     motion: float = 0.0  # 0 if it moves with the background, up to 1
     change: float = inf  # mean difference in its box to a frame nearby, in gray levels
-    support: float = 1.0  # how well the stream's main mask fills its box, or else the salient pixels; 0 to 1
-    has_stream: bool = False
+    support: float = 1.0  # how well the salient pixels fill its box, 0 to 1; only `commercial` measures it
 
     @property
     def weight(self) -> float:
@@ -59,14 +59,10 @@ class Thing:
 
     Attributes:
         sightings: Its sightings in the order of their frames.
-        object_id: ID of the stream's object that shows just this thing, or 0.
-        is_detected: Whether another source than the stream has found it.
         is_doubted: Whether the detector has given it another name in another view.
     """
 
     sightings: list[Sighting]
-    object_id: int = 0
-    is_detected: bool = True
     is_doubted: bool = False
 
     @property
@@ -84,7 +80,7 @@ class Thing:
 
     @property
     def prominence(self) -> float:
-        """The same without the opinion of the stream, which leaves out bystanders."""
+        """The same without the salience, which leaves out bystanders."""
         return sum(sighting.prominence for sighting in self.sightings)
 
     @property
@@ -109,13 +105,8 @@ class Thing:
         return self.confidence >= RULES.certainty and not self.is_doubted
 
     @property
-    def has_stream(self) -> bool:
-        """Whether the stream is among the sources."""
-        return self.sightings[0].has_stream
-
-    @property
     def is_supported(self) -> bool:
-        """Whether the stream's main mask shows it or, without the stream, whether it is salient."""
+        """Whether it is salient."""
         return bool(np.mean([sighting.support for sighting in self.sightings]) >= RULES.support)
 
     @property
@@ -155,18 +146,27 @@ def link_sightings(frames: Sequence[Sequence[Sighting]]) -> list[Thing]:
     return sorted(things, key=lambda thing: -thing.weight)
 
 
-def pool(detected: Sequence[Thing], streamed: Sequence[Thing]) -> list[Thing]:
-    """Return the things of both sources; one that has the same boxes in both, and no companion in them, is one."""
-    things = list(detected)
-    for thing in streamed:
-        same = [other for other in detected if other.is_certain and _has_same_boxes(thing, other)]
-        living = (other for other in detected if other.is_certain and kind_of(other.name) in LIVING)
-        inside = {other for other in living if any(overlap(*boxes) > 0.5 for boxes in other.pair_boxes(thing))}
-        if same and not same[0].object_id and inside <= {same[0]}:
-            same[0].object_id = thing.object_id
-        else:
-            things.append(thing)
-    return things
+def remove_repetitions(detections: Sequence[Detection]) -> list[Detection]:
+    """Return the detections of a frame, the most certain first, without those that repeat an earlier one."""
+    kept: list[Detection] = []
+    for detection in detections:
+        if not any(_is_repetition(detection, earlier) for earlier in kept):
+            kept.append(detection)
+    return kept
+
+
+def list_beings(detections: Sequence[Detection]) -> list[list[Box]]:
+    """Return the box of each certain person and animal in a frame, with those of what it rides; the largest first."""
+    certain = [detection for detection in remove_repetitions(detections) if detection.score >= RULES.certainty]
+    items = [item.box for item in certain if item.name in RIDDEN - ANIMALS]
+    beings = sorted((d for d in certain if kind_of(d.name) in LIVING), key=lambda d: -d.box[2] * d.box[3])
+    return [[d.box, *(box for box in items if d.name == "person" and is_ridden(box, d.box))] for d in beings]
+
+
+def is_ridden(box: Box, body: Box) -> bool:
+    """Whether the box of a person is above another one, as that of a rider is."""
+    is_above = body[1] < box[1] and box[0] < body[0] + body[2] / 2 < box[0] + box[2]
+    return is_above and overlap(box, body) > 0
 
 
 def kind_of(name: str) -> str:
@@ -176,11 +176,13 @@ def kind_of(name: str) -> str:
 
 def is_same_box(box: Box, other: Box) -> bool:
     """Whether two boxes show one thing."""
-    return min(overlap(box, other), overlap(other, box)) >= RULES.same_mask
+    return compare_boxes(box, other) >= RULES.same_mask
 
 
-def _has_same_boxes(thing: Thing, other: Thing) -> bool:
-    return sum(is_same_box(*boxes) for boxes in thing.pair_boxes(other)) > len(thing.sightings) / 2
+def _is_repetition(detection: Detection, other: Detection) -> bool:
+    is_inside = max(overlap(detection.box, other.box), overlap(other.box, detection.box)) > RULES.same_mask
+    is_same = is_same_box(detection.box, other.box) or (is_inside and detection.score < RULES.proof)
+    return is_same and kind_of(detection.name) == kind_of(other.name)
 
 
 def _compare(sighting: Sighting, other: Sighting) -> float:

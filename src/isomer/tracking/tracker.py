@@ -13,8 +13,9 @@ from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, to_logits, touched_regions
 from isomer.networks.sam2 import Sam2
-from isomer.tracking.close_up import CERTAIN, Candidate, prefer_large
-from isomer.tracking.geometry import box_around, cell_at, coverage, depth_in, draw_box, draw_points
+from isomer.tracking.close_up import CERTAIN, prefer_large
+from isomer.tracking.geometry import cell_at, draw_box, draw_points
+from isomer.tracking.outline import outline_box
 from isomer.tracking.prompt import Prompt
 from isomer.tracking.tracks import MAX_CLOSE_UPS, KeyFrameTracker, Track
 
@@ -54,13 +55,7 @@ class Tracker(KeyFrameTracker):
         inside = draw_box(prompt.box, shape) if prompt.box else np.zeros(shape, bool)
         close_up = self.close_up(prompt.position, inside)
         if prompt.box:
-            candidates = close_up.decode(prompt.add, prompt.remove, prompt.box)
-            if not prompt.add:  # without a point, SAM 2 may be undecided about the content of a box
-                x, y, width, height = prompt.box
-                candidates += close_up.decode([(x + width / 2, y + height / 2)], prompt.remove, prompt.box)
-            best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
-            is_inverse = not prompt.add and _is_backdrop(best.mask, inside)
-            return np.where(inside, -best.logits if is_inverse else best.logits, -CERTAIN)
+            return outline_box(close_up, prompt.box, prompt.add, prompt.remove)
         return prefer_large(close_up.decode(prompt.add, prompt.remove)).logits
 
     def track(
@@ -137,18 +132,6 @@ class Tracker(KeyFrameTracker):
                 if sum(islice(votes, needed)) == needed:
                     return {prompt.position: logits}
         return {}
-
-
-def _rate_in_box(candidate: Candidate, box: Mask) -> float:
-    """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
-    fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
-    return candidate.quality + 2 * fit + 2 * candidate.stability
-
-
-def _is_backdrop(mask: Mask, box: Mask) -> bool:
-    """Whether a mask has the rim of a box but not its middle: a plain wall fills a loose box better than a portrait."""
-    depth = depth_in(box)
-    return coverage(mask, box & (depth < 2)) > 0.5 > coverage(mask, depth > depth.max() / 2)
 
 
 def _enforce(clicks: Sequence[Prompt], logits: Logits, corrected: Mask) -> Logits:

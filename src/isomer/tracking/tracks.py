@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import OrderedDict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise, repeat
 from math import inf
@@ -29,10 +29,11 @@ Fill = Callable[[Probability, Probability, IntermediateFrame], Probability]
 
 MAX_CLOSE_UPS = 160
 """Number of close-ups whose features are kept, 1.6 MB each at the usual size."""
+LAST_LOGITS = -2, 4
+"""Limits of an object's last logits in its next ones; SAM 2 loses parts more often than it invents them."""
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
 _HAIR = np.float32(0.4)  # added to the logits of a map, because SAM 2's outline runs inside hair and fur
-_LAST_LOGITS = -2, 4  # their limits in the next key frame; SAM 2 loses parts more often than it invents them
 _NEAR = np.ones((5, 5), np.uint8)  # the pixels of the flow around a change that count as changed too
 
 
@@ -44,11 +45,17 @@ class Track:
         reference: Memory of the frame in which it was outlined.
         logits: Its logits by position, in the key frames in which it is visible.
         memories: Memories of those frames, except that of the reference.
+        name: What the detector has called it, or None. Only the votes of the proposer begin and end the others.
     """
 
     reference: Memory
     logits: dict[int, Logits]
     memories: dict[int, Memory] = field(default_factory=dict)
+    name: str | None = None
+
+    def read_masks(self, positions: Iterable[int]) -> dict[int, Mask]:
+        """Return its masks by position, in those of some key frames in which it is visible."""
+        return {position: self.logits[position] > 0 for position in positions if position in self.logits}
 
     def forget(self, is_needless: Callable[[int], bool]) -> None:
         """Remove what it has at some positions."""
@@ -121,15 +128,16 @@ class KeyFrameTracker:
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
         proposals = find(close_up)
-        found = np.any([nothing, *(proposal.logits > 0 for proposal in proposals if proposal)], 0)
-        if not found.any() or close_up.cuts_off(found):
-            wider = self.close_up(target, area | found if found.any() else nothing)
-            close_up, proposals = wider, proposals if wider is close_up else find(wider)
+        for is_last_try in False, True:  # first a wider close-up, then the whole frame
+            found = np.any([nothing, *(proposal.logits > 0 for proposal in proposals if proposal)], 0)
+            if not found.any() or close_up.cuts_off(found):
+                wider = self.close_up(target, area | found if found.any() and not is_last_try else nothing)
+                close_up, proposals = wider, proposals if wider is close_up else find(wider)
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
             if proposal and (proposal.logits > 0).any():
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
-                    proposal = proposal._replace(logits=proposal.logits + inertia * carried[track].clip(*_LAST_LOGITS))
+                    proposal = proposal._replace(logits=proposal.logits + inertia * carried[track].clip(*LAST_LOGITS))
                 track.logits[target], track.memories[target] = proposal.logits, close_up.memorize(proposal)
 
     def unite(self, tracks: Sequence[Track], position: int) -> Probability:
@@ -137,11 +145,11 @@ class KeyFrameTracker:
         total = np.zeros(self.frames.map_shape(position), np.float32)
         for track in tracks:
             if position in track.logits:
-                total += to_probability(track.logits[position] + _HAIR)
+                total += to_map(track.logits[position])
         return np.minimum(total, 1)
 
     def add_key_frames(
-        self, tracks: Sequence[Track], source: int, target: int, may_run: Callable[[], bool] = lambda: True
+        self, tracks: Sequence[Track], source: int, target: int, may_run: Callable[[float], bool] = lambda _: True
     ) -> list[int]:
         """Find objects in more frames between two key frames, wherever the flow loses them; the worst gap first.
 
@@ -149,16 +157,16 @@ class KeyFrameTracker:
             tracks: The objects.
             source: Position of the key frame from which they come.
             target: Position of the next one that they have reached, earlier or later.
-            may_run: Is asked before each new key frame, and returns whether there is time for it.
+            may_run: Is asked before each new key frame, given its `measure_gap`, and returns whether there is time.
 
         Returns:
             The positions of all key frames from the one to the other, in that order.
         """
         stops, gaps = [source, target], dict[tuple[int, int], float]()
         while True:
-            gaps = {pair: gaps[pair] if pair in gaps else self._measure_gap(tracks, *pair) for pair in pairwise(stops)}
+            gaps = {pair: gaps[pair] if pair in gaps else self.measure_gap(tracks, *pair) for pair in pairwise(stops)}
             start, end = max(gaps, key=gaps.__getitem__)
-            if gaps[start, end] <= 1 or not may_run():
+            if gaps[start, end] <= 1 or not may_run(gaps[start, end]):
                 return stops
             middle = (start + end) // 2
             ahead = carry_map(self.unite(tracks, end), self.frames.link(middle, end).flow) > 0.5
@@ -189,7 +197,7 @@ class KeyFrameTracker:
                 return close_up
         return None
 
-    def _measure_gap(self, tracks: Sequence[Track], start: int, end: int) -> float:
+    def measure_gap(self, tracks: Sequence[Track], start: int, end: int) -> float:
         """Return how much the masks of two key frames differ in their middle; above 1 the flow has lost them.
 
         Only places count where the picture has changed. Elsewhere SAM 2 is undecided, and another run would not help.
@@ -210,6 +218,11 @@ class KeyFrameTracker:
         return max(
             measure_thickness(gap) / TRACKING.max_gap_thickness, coverage(gap, one | other) / TRACKING.max_gap_area
         )
+
+
+def to_map(logits: Logits) -> Probability:
+    """Return the map of an object."""
+    return to_probability(logits + _HAIR)
 
 
 def _is_visible(tracks: Sequence[Track], start: int, end: int) -> bool:

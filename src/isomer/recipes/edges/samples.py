@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 import cv2
 import numpy as np
 
@@ -11,7 +13,27 @@ from isomer.recipes.edges.hair import Values
 from isomer.synthetic.scene import Image
 from isomer.training.simulated_motion import smooth_noise
 
-_REAL = 0.5  # fraction of the samples with the stream's map; the others have their true mask with simulated errors
+
+class MapErrors(NamedTuple):
+    """How the maps of samples are wrong.
+
+    Attributes:
+        real: Fraction of the samples with their scene's map; the others have their true mask with simulated errors.
+        reach: Largest usual distance in cells between a simulated outline and the true one.
+        spotted: Fraction of the simulated maps with a hole or a speck.
+        keeps_sides: Whether a map that is unsure of a region still has it on the right side of 0.5.
+    """
+
+    real: float
+    reach: float
+    spotted: float
+    keeps_sides: bool
+
+
+STREAM_ERRORS = MapErrors(0.5, 5, 0.15, keeps_sides=False)
+TRACKER_ERRORS = MapErrors(0.7, 3, 0.02, keeps_sides=True)
+"""The tracker knows the object better than a tile can, and parts would come and go if tiles overruled it."""
+
 _LASTING = 0.7  # fraction of the simulated errors that the frame before has too
 _DOUBTED = 0.2  # fraction of the samples whose map is unsure of a large region, on either side of the outline
 _PRINTED = 0.3  # fraction with spots on the object, so that another color alone is no evidence of a hole
@@ -27,7 +49,9 @@ def find_outline(scene: Image) -> Image:
     return np.concatenate(points).astype(np.uint8)
 
 
-def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple[Image, Image, Image, Image]:
+def draw_sample(
+    rng: np.random.Generator, scene: Image, outline: Image, kind: MapErrors = STREAM_ERRORS
+) -> tuple[Image, Image, Image, Image]:
     """Return a sample, all in uint8.
 
     Returns:
@@ -35,16 +59,18 @@ def draw_sample(rng: np.random.Generator, scene: Image, outline: Image) -> tuple
         before; and the trust in that, [TILE, TILE].
     """
     place, errors, other_errors = rng.integers(1 << 30, size=3).tolist()
-    is_real, (now, earlier) = rng.random() < _REAL, np.split(scene, 2, 2)
-    tile, target = _draw_tile(now, outline, place, errors, is_real)
+    is_real, (now, earlier) = rng.random() < kind.real, np.split(scene, 2, 2)
+    tile, target = _draw_tile(now, outline, place, errors, is_real, kind)
     before, _ = _draw_tile(
-        earlier, outline, place, errors if is_real or rng.random() < _LASTING else other_errors, is_real
+        earlier, outline, place, errors if is_real or rng.random() < _LASTING else other_errors, is_real, kind
     )
     grays = (np.asarray(cv2.cvtColor(values, cv2.COLOR_RGBA2GRAY), np.uint8) for values in (tile, before))
     return tile, target, before, compute_trust(*grays)
 
 
-def _draw_tile(scene: Image, outline: Image, place: int, errors: int, is_real: bool) -> tuple[Image, Image]:
+def _draw_tile(
+    scene: Image, outline: Image, place: int, errors: int, is_real: bool, kind: MapErrors
+) -> tuple[Image, Image]:
     """Return a tile and its target; `place` is the seed of the picture, and `errors` that of the map."""
     rng = np.random.default_rng(place)
     center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
@@ -60,10 +86,11 @@ def _draw_tile(scene: Image, outline: Image, place: int, errors: int, is_real: b
     if is_real and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
-        rough = _simulate_map(rng, tile[..., 3] / np.float32(255))
+        rough = _simulate_map(rng, tile[..., 3] / np.float32(255), kind)
     if rng.random() < _DOUBTED:
         region = np.clip(rng.uniform(1, 4) * (smooth_noise(rng, TILE, 2, 5) - 0.4), 0, 1)
-        rough = rough + region * (rng.uniform(0.2, 0.85) + 0.1 * smooth_noise(rng, TILE, 4, 12) - rough)
+        level = rng.uniform(0.2, 0.85) + 0.1 * smooth_noise(rng, TILE, 4, 12)
+        rough = rough + region * ((0.5 + np.abs(level - 0.5) * (2 * rough - 1) if kind.keeps_sides else level) - rough)
     # A tile cannot tell a leash from a joint of the floor; the stream can, and is less sure of the joint.
     for lines, strength in (thin[..., 0], rng.uniform(0.7, 1.6)), (thin[..., 1], rng.uniform(0, 0.6)):
         if lines.any():
@@ -91,14 +118,14 @@ def _draw_recoloring(rng: np.random.Generator) -> Values:
     return matrix
 
 
-def _simulate_map(rng: np.random.Generator, alpha: Values) -> Values:
+def _simulate_map(rng: np.random.Generator, alpha: Values, kind: MapErrors) -> Values:
     """Return a map that lacks detail, is out of place, bulges or caves in, and may have a hole or a speck."""
     smooth = cv2.GaussianBlur(alpha, (0, 0), np.exp(rng.uniform(-0.7, 1.4)))
     mask = (smooth > rng.uniform(0.12, 0.6)).view(np.uint8)
     inside, outside = (cv2.distanceTransform(side, cv2.DIST_L2, 3).clip(0, TILE) for side in (mask, 1 - mask))
-    error = 5 * rng.random() ** 2
+    error = kind.reach * rng.random() ** 2
     depth = inside - outside + error * (smooth_noise(rng, TILE, 2, 6) + rng.normal(0.2, 0.5))
-    if rng.random() < 0.15:
+    if rng.random() < kind.spotted:
         spot, sign = np.zeros((TILE, TILE), np.uint8), rng.choice((-1, -1, 1))
         cv2.ellipse(spot, (rng.uniform(12, 52, 2).tolist(), rng.uniform(3, 20, 2).tolist(), rng.uniform(0, 180)), 1, -1)
         depth = np.where(spot, sign * rng.uniform(0.3, 3), depth)

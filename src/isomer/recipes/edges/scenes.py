@@ -1,4 +1,4 @@
-"""Composites with exact alpha, and the probability maps that the stream gives for them."""
+"""Composites with exact alpha, and the probability maps that the stream or the tracker gives for them."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou
 from isomer.media.images.decoded import as_decoded
-from isomer.pipeline import Segmenter
 from isomer.recipes.edges.hair import Values, add_hair
 from isomer.recipes.edges.ropes import draw_ropes
+from isomer.recipes.edges.rough_maps import MapScene
 from isomer.segment.edge_memory import estimate_flow
 from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
@@ -37,7 +37,7 @@ _CAMOUFLAGED = 0.15  # fraction in which a part of the object has the background
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
 _STILL = 0.4  # fraction whose background does not move
-_MIN_IOU = 0.7  # of the stream's mask with the true one; below it the stream took another object
+_MIN_IOU = 0.7  # of the map's mask with the true one; below it the map shows another object
 
 
 class SceneMaker:
@@ -46,17 +46,16 @@ class SceneMaker:
     Args:
         objects: RGB photographs, each with the mask of its object.
         textures: RGB photographs for surfaces and backgrounds.
+        map_scene: Gives a scene its maps.
     """
 
-    def __init__(self, objects: Sequence[tuple[Image, Image]], textures: Sequence[Image]) -> None:
-        self._objects, self._textures = objects, textures
-        # Small sizes, because a scene is only a part of a frame.
-        self._streams = [Segmenter(size=size, detail=size, appearance=0, edges="map", ahead=0) for size in (128, 192)]
+    def __init__(self, objects: Sequence[tuple[Image, Image]], textures: Sequence[Image], map_scene: MapScene) -> None:
+        self._objects, self._textures, self._map_scene = objects, textures, map_scene
 
     def __call__(self, rng: np.random.Generator) -> Image:
         """Return a scene, uint8 [SIDE, SIDE, 14].
 
-        It has RGB, alpha, the stream's map or 0, ropes, and the lines behind; then the same of the frame before,
+        It has RGB, alpha, the map or 0, ropes, and the lines behind; then the same of the frame before,
         carried along the estimated flow.
         """
         if is_photographed := rng.random() < _PHOTOGRAPHED:
@@ -93,8 +92,9 @@ class SceneMaker:
             light = moved[..., :3] + (1 - moved[..., 3:4]) * warp_backward(background.astype(np.float32), time * behind)
             images.append(_record(np.random.default_rng(camera), rng, light))
             truths.append(moved[..., 3:])
-        maps = [frame.probability for frame in _pick(rng, self._streams)(images)]
-        is_found = iou(maps[1] >= 0.5, truths[1][..., 0] >= 0.5) >= _MIN_IOU
+        mask = truths[1][..., 0] >= 0.5
+        maps = self._map_scene(rng, images, mask, flow)
+        is_found = iou(maps[1] >= 0.5, mask) >= _MIN_IOU
         before, now = (
             np.dstack([images[n], probability_to_uint8(np.insert(truths[n], 1, maps[n] * is_found, 2))]) for n in (0, 1)
         )

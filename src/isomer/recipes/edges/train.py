@@ -28,7 +28,8 @@ from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
-from isomer.recipes.edges.samples import draw_sample, find_outline
+from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
+from isomer.recipes.edges.samples import STREAM_ERRORS, TRACKER_ERRORS, MapErrors, draw_sample, find_outline
 from isomer.recipes.edges.scenes import SceneMaker
 from isomer.recipes.progress import TrainingProgress
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
@@ -51,9 +52,9 @@ _SAVE_EVERY = 500  # steps
 class ScenePool:
     """The scenes of a training, which are drawn once and stored in a folder."""
 
-    def __init__(self, maker: SceneMaker, folder: Path) -> None:
+    def __init__(self, maker: SceneMaker, folder: Path, errors: MapErrors = STREAM_ERRORS) -> None:
         folder.mkdir(exist_ok=True)
-        self._maker, self._folder, self._count = maker, folder, 0
+        self._maker, self._folder, self._errors, self._count = maker, folder, errors, 0
         self._scenes: list[tuple[Image, Image]] = []
 
     def draw_batch(self, step: int) -> list[Tensor]:
@@ -69,11 +70,13 @@ class ScenePool:
             self._count += 1
         rng = np.random.default_rng([1, step])
         chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
-        samples = [draw_sample(rng, *self._scenes[index]) for index in chosen]
+        samples = [
+            draw_sample(rng, scene, outline, self._errors) for scene, outline in (self._scenes[n] for n in chosen)
+        ]
         return [torch.from_numpy(np.stack(parts)) for parts in zip(*samples, strict=True)]
 
 
-def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> EdgeNetwork:
+def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path, rate: float = _RATE) -> EdgeNetwork:
     """Train and return the moving average of the network, which is written with the state of the training."""
     # The fastest layout for convolutions; PyTorch's stub lacks the argument.
     network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
@@ -83,7 +86,7 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path) -> E
     losses, fine = [], torch.empty(0, TILE, TILE, 4, dtype=torch.uint8)
     fine_truth = torch.empty(0, 1, TILE, TILE)
     for step in range(progress.resume() + 1, steps + 1):
-        optimizer.param_groups[0]["lr"] = _RATE * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
+        optimizer.param_groups[0]["lr"] = rate * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
         tiles, targets, before, trust = pool.draw_batch(step)
         last = torch.zeros(_BATCH + len(fine), TILE, TILE, 2, dtype=torch.uint8)
         last[_ALONE:_BATCH] = torch.stack([_recall(average.model, before[_ALONE:]), trust[_ALONE:]], -1)
@@ -168,6 +171,8 @@ def main() -> None:
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
     parser.add_argument("--textures", type=Path, nargs="*", default=[], help="images and videos for the backgrounds")
     parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/edges.safetensors")
+    parser.add_argument("--tracker", action="store_true", help="train for the tracker's maps, not for the stream's")
+    parser.add_argument("--rate", type=float, default=_RATE, help="learning rate")
     arguments = parser.parse_args()
     objects = [(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
     textures = [texture for path in arguments.textures for texture in _read_textures(path)]
@@ -177,8 +182,10 @@ def main() -> None:
     network = EdgeNetwork()
     if arguments.init:
         network.load_state_dict(load_file(arguments.init), strict=False)  # new residual blocks change nothing
-    pool = ScenePool(SceneMaker(objects, textures), arguments.weights.with_suffix(".scenes"))
-    export_edges(train(network, pool, arguments.steps, arguments.weights), arguments.weights.with_suffix(".onnx"))
+    map_scene, errors = (map_by_tracker, TRACKER_ERRORS) if arguments.tracker else (map_by_stream, STREAM_ERRORS)
+    pool = ScenePool(SceneMaker(objects, textures, map_scene), arguments.weights.with_suffix(".scenes"), errors)
+    trained = train(network, pool, arguments.steps, arguments.weights, arguments.rate)
+    export_edges(trained, arguments.weights.with_suffix(".onnx"))
 
 
 if __name__ == "__main__":
