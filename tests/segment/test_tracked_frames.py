@@ -102,7 +102,9 @@ def test_a_small_object_is_kept_in_all_frames_or_in_none(color_sam, blinks):
 
 def test_somebody_who_walks_in_leaves_and_returns_is_there_from_the_start_and_keeps_the_id(color_sam):
     def walk(n):
-        return (320 - 4 * min(n - 60, 110 - n, 22), 60) if 60 < n < 110 else (320 - 4 * (n - 200), 60) if n > 200 else None
+        return (
+            (320 - 4 * min(n - 60, 110 - n, 22), 60) if 60 < n < 110 else (320 - 4 * (n - 200), 60) if n > 200 else None
+        )
 
     boxes = [MovingBox(RED, (70, 90), lambda n: (30 + n % 2, 50)), MovingBox(BLUE, (60, 80), walk)]
     images, truths = render(boxes, 232)

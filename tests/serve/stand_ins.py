@@ -45,7 +45,7 @@ class _Segmenter:
     def __init__(self, predict: Callable[[Frame], Values], has_bystanders: bool = False) -> None:
         self._predict, self._has_bystanders = predict, has_bystanders
 
-    def predict_maps(self, frames: Iterable[Frame], flow: bool) -> Iterator[FrameMaps]:
+    def predict_maps(self, frames: Iterable[Frame], flow: bool, **_: object) -> Iterator[FrameMaps]:
         for frame, backward_flow in add_backward_flow(frames):
             values = self._predict(frame)
             is_main = np.arange(values.shape[1]) < values.shape[1] * (2 / 3 if self._has_bystanders else 1)

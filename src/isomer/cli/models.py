@@ -1,6 +1,6 @@
 """List the models and licenses, print a model card, or download the detector.
 
-`isomer models download` fetches the detector that names, --commercial and --quality best use, for later work without a network.
+`isomer models download` fetches the detector of names, --commercial and --quality best, for work without a network.
 """
 
 from __future__ import annotations

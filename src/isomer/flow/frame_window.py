@@ -87,6 +87,9 @@ class HeldFrames(FrameWindow):
         """Return a frame that is held."""
         return self._frames[position]
 
+    def __contains__(self, position: int) -> bool:
+        return position in self._frames
+
     def add(self, position: int, frame: Frame) -> None:
         """Hold a frame."""
         self._frames[position] = frame

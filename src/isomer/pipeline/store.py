@@ -82,20 +82,24 @@ def fill_results(
     Raises:
         InputError: The frames are invalid, or nothing of a name in `keep` is found.
     """
-    search, start = Search(), 0.0
+    search, searched = Search(), 0
+
+    def report(position: int = 0) -> None:
+        nonlocal searched
+        searched = max(searched, position)
+        on_progress(len(results) + _SEEKING * max(searched - len(results), 0))
+
     if options.uses_detector:
         _warn_unused(options)
         window = None if options.crop is None else parse_crop(str(options.crop))
-        wish, start = read_wish(options, only_selected), _SEEKING
-        choices = choose_things(CheckedFrames(frames, window), options, wish, lambda n: on_progress(_SEEKING * n))
+        wish = read_wish(options, only_selected)
+        choices = choose_things(CheckedFrames(frames, window), options, wish, report)
         search = Search(choices, has_votes=wish.needs_main and wish.has_proposer)
-    total = getattr(frames, "count", None)
-    done = start * total if isinstance(total, int) else 0
 
     def store(maps: FrameMaps) -> FrameMaps:
         results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
         on_frame(maps.frame)
-        on_progress(done + (1 - start) * len(results))
+        report()
         return maps
 
     results.is_tracked = stream.tracks
@@ -104,7 +108,6 @@ def fill_results(
             _store_tracked_objects(map(store, predicted), results)
         else:
             _identify(((maps.frame, maps.flow) for maps in map(store, predicted)), results)
-    on_progress(len(results))
 
 
 def _store_tracked_objects(stream: Iterable[FrameMaps], results: Results) -> None:

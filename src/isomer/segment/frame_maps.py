@@ -10,8 +10,8 @@ import numpy as np
 
 from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence, IntermediateFrame
-from isomer.flow.interpolation import interpolate_frame, interpolate_object
-from isomer.flow.warp import carry_map, resize_map
+from isomer.flow.interpolation import interpolate_frame
+from isomer.flow.warp import resize_map
 from isomer.masks import Probability, find_outline
 from isomer.media import Frame
 from isomer.objects.detail import DetailRefiner, KnownMap
@@ -20,9 +20,6 @@ from isomer.segment.key_frames import FrameMaps, KeyFrame
 from isomer.segment.main_object import keep_main_object
 from isomer.spool import probability_to_uint8
 from isomer.timing import timed
-
-_MIN_WEIGHT = 0.75  # of detail anywhere in a frame, below which it would change hardly any pixel of the mask
-_NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two maps that get detail too
 
 
 class _KeyMap(NamedTuple):
@@ -68,26 +65,6 @@ def fill_frames(
         del key_frame, frame
 
 
-@timed("interpolation")
-def interpolate_with_detail(
-    refiner: DetailRefiner, before: Probability, after: Probability, between: IntermediateFrame
-) -> Probability:
-    """Return the map of a frame from the tracker's maps of two key frames, at their size.
-
-    Detail counts only where both disagree and the flow fails, as on a fast limb. Elsewhere it would let parts blink.
-    """
-    rough, links = interpolate_object(before, after, between), (between.to_before, between.to_after)
-    if not refiner.is_on or _doubt_on_outline(before, after, between) <= memory.RULES.max_outline_doubt:
-        return rough
-    disagreement = cv2.absdiff(carry_map(before, links[0].flow), carry_map(after, links[1].flow))
-    doubt = np.asarray(1 - cv2.blur(np.maximum(links[0].confidence, links[1].confidence), (5, 5)), np.float32)
-    weight = 2 * cv2.blur(cv2.dilate(disagreement, _NEAR), _NEAR.shape) * resize_map(doubt, *rough.shape)
-    if weight.max() < _MIN_WEIGHT:
-        return rough
-    detailed = _refine(refiner, between.frame, rough, links, (before, links[0]), (after, links[1]))
-    return np.asarray(rough + np.minimum(weight, 1) * (resize_map(detailed, *rough.shape) - rough), np.float32)
-
-
 @timed("detail")
 def _refine(
     refiner: DetailRefiner, frame: Frame, rough: Probability, neighbors: Sequence[Correspondence], *known: KnownMap
@@ -97,7 +74,7 @@ def _refine(
 
 @timed("interpolation")
 def _fill(refiner: DetailRefiner, between: IntermediateFrame, first: _KeyMap, last: _KeyMap) -> Probability:
-    if not refiner.is_on or _doubt_on_outline(first.detailed, last.detailed, between) <= memory.RULES.max_outline_doubt:
+    if not refiner.is_on or measure_doubt(first.detailed, last.detailed, between) <= memory.RULES.max_outline_doubt:
         return interpolate_frame(first.detailed, last.detailed, between)
     rough = interpolate_frame(first.rough, last.rough, between)
     links = between.to_before, between.to_after
@@ -113,8 +90,8 @@ def _pair_maps(before: list[_KeyMap], after: list[_KeyMap], link: Correspondence
     return [(shrink(before[index]), shrink(after[index])) for index in (0, -1)[: max(len(before), len(after))]]
 
 
-def _doubt_on_outline(first: Probability, last: Probability, between: IntermediateFrame) -> float:
-    """Return the mean of 1 minus the confidence of the flow to the better key frame; 0 without an outline."""
+def measure_doubt(first: Probability, last: Probability, between: IntermediateFrame) -> float:
+    """Return the outline's mean of 1 minus the confidence of the flow to the better key frame; 0 without one."""
     nearer = (first, between.to_before) if between.position < 0.5 else (last, between.to_after)
     probability = memory.carry(*nearer)
     outline = find_outline(probability >= 0.5)

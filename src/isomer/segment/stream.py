@@ -36,7 +36,7 @@ from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_maps
 from isomer.segment.edges import EdgeRefiner
 from isomer.segment.fork_guard import check_process
-from isomer.segment.frame_maps import fill_frames, interpolate_with_detail
+from isomer.segment.frame_maps import fill_frames
 from isomer.segment.frames import open_capture, validate_frames
 from isomer.segment.inference import BatchRunner
 from isomer.segment.key_frames import FrameMaps, KeyFrame, group_by_key_frame
@@ -47,10 +47,12 @@ from isomer.segment.network_input import InputBuilder, NetworkInput, PreparedFra
 from isomer.segment.parking import FrameParking
 from isomer.segment.smoothing import smooth
 from isomer.segment.still_frames import settle_maps
+from isomer.segment.tracked_detail import TrackedDetail
 from isomer.segment.tracked_frames import track_frames
 from isomer.spool import probability_to_uint8
 from isomer.timing import timed_items
 from isomer.tracking.named import Search
+from isomer.tracking.rules import TRACKING
 
 if TYPE_CHECKING:
     from isomer.segment.frames import Frames
@@ -100,7 +102,9 @@ class Stream:
             self._compute_appearance = load_appearance_network(runtime, side)
         self._refiner = DetailRefiner(preset.detail, runtime)
         self._sam = load_sam2(runtime) if preset.tracking else None
-        self._detect = _try_detector(runtime) if preset.tracking and options.quality == "best" else None
+        is_best = preset.tracking > 0 and options.quality == "best"
+        self._detect = _try_detector(runtime) if is_best else None
+        self._tracked_detail = TrackedDetail(self._refiner, TRACKING.key_detail if is_best else 0)
         self._preset, self._max_step = preset, options.max_step
         self._window = None if options.crop is None else parse_crop(str(options.crop))
         self._refine_edges = {
@@ -263,9 +267,9 @@ class Stream:
             return memory.update(inputs, lambda: self._runner.predict([inputs])[0], backward=None, frames=0)
 
         search = search._replace(detect=self._detect)
-        frames, fill = timed_items("cuts", iter(frames)), partial(interpolate_with_detail, self._refiner)
+        frames, detail = timed_items("cuts", iter(frames)), self._tracked_detail
         maps = track_frames(
-            frames, propose, sam, fill, self._preset, has_objects=bystanders, first_position=start, search=search
+            frames, propose, sam, detail, self._preset, has_objects=bystanders, first_position=start, search=search
         )
         return timed_items("tracking", maps)
 

@@ -24,6 +24,7 @@ from isomer.options import QualityPreset
 from isomer.segment.key_frames import FrameMaps
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import PreparedFrame
+from isomer.segment.tracked_detail import TrackedDetail
 from isomer.spool import probability_to_uint8
 from isomer.tracking.budget import Budget
 from isomer.tracking.geometry import measure_thickness
@@ -31,7 +32,7 @@ from isomer.tracking.group import ObjectGroup
 from isomer.tracking.identities import Identities
 from isomer.tracking.named import NamedObjects, Search
 from isomer.tracking.rules import TRACKING
-from isomer.tracking.tracks import Fill, KeyFrameTracker, Track
+from isomer.tracking.tracks import KeyFrameTracker, Track
 from isomer.tracking.votes import Propose
 
 RESTART_INTERVAL = 75 * ANCHOR_INTERVAL
@@ -46,7 +47,7 @@ def track_frames(
     frames: Iterable[PreparedFrame],
     propose: Callable[[PreparedFrame, Frame], Probability],
     sam: Sam2,
-    fill: Fill,
+    detail: TrackedDetail,
     preset: QualityPreset,
     *,
     has_objects: bool,
@@ -59,7 +60,7 @@ def track_frames(
         frames: Frames of the video; the tracker selects among their key frames.
         propose: Estimates the objects of a frame, given the frame before or the same one.
         sam: The network that draws them.
-        fill: Draws the frames between its key frames.
+        detail: Makes the maps of all frames from its masks in key frames.
         preset: Size of its close-ups, largest distance of its key frames, and smoothing.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
@@ -84,7 +85,7 @@ def track_frames(
             empty = np.zeros(tracking_size(frame), np.uint8)
             yield FrameMaps(frame, empty, empty, None, empty if has_objects else None, starts_shot)
         else:
-            tracking = tracking or _ShotTracking(sam, fill, preset, identities, starts_shot, search, position)
+            tracking = tracking or _ShotTracking(sam, detail, preset, identities, starts_shot, search, position)
             yield from tracking.add(frame, propose_here, is_key)
         earlier = frame
     if tracking:
@@ -100,7 +101,7 @@ class _ShotTracking:
     def __init__(
         self,
         sam: Sam2,
-        fill: Fill,
+        detail: TrackedDetail,
         preset: QualityPreset,
         identities: Identities | None,
         starts_shot: bool,
@@ -108,7 +109,7 @@ class _ShotTracking:
         start: int,
     ) -> None:
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
-        self._fill, self._identities, self._starts_shot = fill, identities, starts_shot
+        self._detail, self._identities, self._starts_shot = detail, identities, starts_shot
         create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking, preset.smoothing)
         main = ObjectGroup(create_tracker(), keep_main_object, detect=search.detect)
         self._groups = [main, ObjectGroup(create_tracker(), in_front=main)] if identities else [main]
@@ -186,14 +187,15 @@ class _ShotTracking:
         start, end = self._keys[:2]
         pairs = zip(self._groups, self._budgets, strict=True)
         yield from self._draw([g.tracker.add_key_frames(g.tracks, start, end, budget.spend) for g, budget in pairs])
-        self._frames.forget_before(end)
+        self._frames.forget_before(end - 1)  # its detail needs the frame before
         for group in self._groups:
             group.forget_before(end)
 
     def _draw(self, stops: Sequence[Sequence[int]]) -> Iterator[FrameMaps]:
         """Yield the frames from one key frame to the next, without that, given the key frames of each group."""
         pairs = list(zip(self._groups, stops, strict=True))
-        maps = zip(*(group.tracker.interpolate(group.tracks, keys, self._fill) for group, keys in pairs), strict=True)
+        fill, draw_key = self._detail.fill, partial(self._detail.draw_key, self._frames)
+        maps = zip(*(g.tracker.interpolate(g.tracks, keys, fill, draw_key) for g, keys in pairs), strict=True)
         owners = self._find_owners({track: keys for group, keys in pairs for track in group.tracks}, stops[0][0])
         names = self._identities.names if self._identities else {}
         for position, (main, *bystanders) in enumerate(maps, stops[0][0]):

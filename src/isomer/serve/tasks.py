@@ -99,14 +99,13 @@ def segment(
         def advance(done: float) -> None:
             report(len(results), total, min(_MAX_PROGRESS, done / total) if total else 0.0)
 
-        with create_preview(folder, source, options.preset_values.tracking > 0) as add_to_preview:
+        stream = stream or _load_stream(options)
+        with create_preview(folder, source, stream.tracks) as add_to_preview:
 
             def show(frame: Frame) -> None:
                 add_to_preview(frame, results.main_maps[len(results) - 1])
 
-            fill_results(
-                LimitedFrames(source, limits), results, options, stream or _load_stream(options), show, advance
-            )
+            fill_results(LimitedFrames(source, limits), results, options, stream, show, advance)
     warning = next((str(item.message) for item in caught if issubclass(item.category, UserWarning)), None)
     return JobSummary(len(results), *source.size, float(source.fps), warning)
 

@@ -73,6 +73,8 @@ class TrackingRules:
     calm_gap: float = 0.4
     # the same that a key frame is worth where much of the picture moves
     motion_urgency: float = 1.5
+    # weight of the network for detail in the key frames of the quality best
+    key_detail: float = 0.5
     # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
     # runs of SAM 2's encoder
     allowance: float = 3

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from itertools import pairwise, repeat
 from math import inf
 
@@ -174,19 +175,27 @@ class KeyFrameTracker:
             stops.insert(stops.index(end), middle)
 
     def interpolate(
-        self, tracks: Sequence[Track], stops: Sequence[int], fill: Fill = interpolate_object
+        self,
+        tracks: Sequence[Track],
+        stops: Sequence[int],
+        fill: Fill = interpolate_object,
+        draw_key: Callable[[int, Probability], Probability] = lambda _, united: united,
     ) -> Iterator[Probability]:
         """Yield the map of some objects in each frame from the first of some key frames to the last, without that."""
+
+        @lru_cache(2)
+        def read_key(position: int) -> Probability:
+            return draw_key(position, self.unite(tracks, position))
+
         for start, end in pairwise(stops):
             if not _is_visible(tracks, start, end):
                 yield from repeat(self.unite([], start), abs(end - start))
                 continue
-            yield self.unite(tracks, start)
+            yield read_key(start)
             if abs(end - start) > 1:
                 first, last = sorted((start, end))
-                before, after = self.unite(tracks, first), self.unite(tracks, last)
                 for between in self.frames.match(first, last).between[:: 1 if start < end else -1]:
-                    yield fill(before, after, between)
+                    yield fill(read_key(first), read_key(last), between)
 
     def _recall_close_up(self, position: int, around: Mask) -> CloseUp | None:
         """Return a known close-up of a frame that has a mask and is not much too large, or None."""

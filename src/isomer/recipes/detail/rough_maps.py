@@ -14,6 +14,7 @@ from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
+from isomer.options import QualityPreset
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend
 from isomer.segment.appearance_features import add_logits, load_appearance_network
@@ -38,11 +39,16 @@ class Example(NamedTuple):
 
 
 class ImagePredictor:
-    """Predicts the map of a still image, whose object it moves against the background for the flow."""
+    """Predicts the map of a still image, whose object it moves against the background for the flow.
 
-    def __init__(self, generator: np.random.Generator) -> None:
-        self._backends = {size: create_backend("isomer_efficientnet_lite0", precision="int8") for size in _SIZES}
-        self._compute_appearance = load_appearance_network(Runtime(precision="int8"), _APPEARANCE)
+    Args:
+        generator: Draws the sizes and the motion.
+        model: The main network, which then runs alone; None for the default with its second opinion.
+    """
+
+    def __init__(self, generator: np.random.Generator, model: str | None = None) -> None:
+        self._backend = create_backend(model or QualityPreset.model, precision="int8")
+        self._compute_appearance = None if model else load_appearance_network(Runtime(precision="int8"), _APPEARANCE)
         self._flow, self._generator = DISFlow(), generator
 
     def __call__(self, image: Image, mask: Image) -> Example:
@@ -52,8 +58,9 @@ class ImagePredictor:
         moved = self._move(np.dstack([first, alpha]))
         second = np.where(moved[..., 3:] > 127, moved[..., :3], self._move(first))
         flow = flow_to_image(self._flow.estimate(first, second))
-        probability = self._backends[side](first[None], flow[None])[0]
-        probability = add_logits(probability, self._compute_appearance(first, flow))
+        probability = self._backend(first[None], flow[None])[0]
+        if self._compute_appearance:
+            probability = add_logits(probability, self._compute_appearance(first, flow))
         rough = probability_to_uint8(resize_map(probability, *mask.shape))
         return Example(image, mask, rough, share=min((side / _SIZES[-2]) ** 3, 1))
 

@@ -4,6 +4,7 @@
 
 Folders of images have `images` and `masks`. A run that was stopped goes on from `detail.state`, also with more steps.
 At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
+With `--encoder-weights` and `--model`, it uses none of the weights that rule out commercial use.
 """
 
 from __future__ import annotations
@@ -23,6 +24,7 @@ from isomer.datasets.masks import read_image_mask
 from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import downscale
+from isomer.model.checkpoint import load_encoder
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
@@ -107,10 +109,12 @@ def _stack(examples: Sequence[Example], side: int) -> dict[str, NDArray[Any]]:
     }
 
 
-def create_network(weights: Path | None) -> DetailNetwork:
-    """Return the network of a file, which may be pruned, or a new one with the encoder of the default model."""
-    encoder = create_model("isomer_efficientnet_lite0").backbone_x
+def create_network(weights: Path | None, encoder_weights: Path | None = None) -> DetailNetwork:
+    """Return the network of a file, which may be pruned, or a new one with an encoder: by default Isomer's own."""
+    encoder = create_model("isomer_efficientnet_lite0", pretrained=not encoder_weights).backbone_x
     assert isinstance(encoder, EfficientNetLite0)
+    if encoder_weights:
+        load_encoder(encoder, encoder_weights)
     network = DetailNetwork(encoder).eval()
     if weights:
         state = load_file(weights)
@@ -125,17 +129,19 @@ def main() -> None:
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
     parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/detail.safetensors")
     parser.add_argument("--prune", type=float, metavar="TOLERANCE", help="prune them first, as isomer prune does")
+    parser.add_argument("--encoder-weights", type=Path, help="ImageNet weights of EfficientNet-Lite0 to start from")
+    parser.add_argument("--model", help="main network for the rough maps, in place of the default")
     arguments = parser.parse_args()
     files, videos = list_images(parser, arguments), list_videos(arguments)
     keep_freed_memory()
     torch.manual_seed(0)
     rng = np.random.default_rng(0)
-    predict = ImagePredictor(rng)
+    predict = ImagePredictor(rng, arguments.model)
     images = [predict(read_image(image), read_image_mask(mask)) for image, mask in files]
     # The networks were trained on these videos; at small sizes they make about the errors that they make on others.
-    weak = Segmenter(size=192, appearance=168, edges="map", detail=0)
+    weak = Segmenter(arguments.model, size=192, appearance=0 if arguments.model else 168, edges="map", detail=0)
     frames = [frame for video in videos for frame in predict_video(video, weak, rng)]
-    sampler, network = CloseUpSampler(images, frames), create_network(arguments.init)
+    sampler, network = CloseUpSampler(images, frames), create_network(arguments.init, arguments.encoder_weights)
     inputs = [to_inputs([sampler(rng, _SIDES[-1])], network, rng) for _ in range(_PRUNING)]
     if arguments.prune:
         tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
