@@ -20,7 +20,7 @@ from isomer.networks.sam2 import load_sam2
 from isomer.options import VideoOptions
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
-from isomer.tracking.geometry import box_around
+from isomer.tracking.geometry import box_around, draw_box
 from isomer.weights import NETWORKS, NetworkSpec
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
@@ -224,6 +224,16 @@ def test_best_adds_the_bicycle_that_the_network_misses(color_network, monkeypatc
     rider = [MovingBox(MAGENTA, (90, 30), lambda n: (80 + n, 130)), MovingBox(RED, (60, 110), lambda n: (95 + n, 30))]
     frames, truths = segment_boxes(rider, 3, quality=quality)
     assert iou(frames[1].mask(), np.isin(truths[1], ids)) > 0.9
+
+
+def test_best_leaves_out_a_box_in_which_sam_is_undecided(color_network, monkeypatch):
+    def outline_with_cushion(_, box):
+        return np.where(draw_box(box, TRUTH[0].shape), np.where(TRUTH[0] == PERSON, 8, 0.5), -8).astype(np.float32)
+
+    monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.24, 0.14, 0.36, 0.66), {"person": 0.99})])
+    monkeypatch.setattr("isomer.tracking.outline.outline_box", outline_with_cushion)
+    frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80, 30))], 3, quality="best")
+    assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.9
 
 
 def test_best_goes_on_without_a_detector_and_says_so(color_network, monkeypatch, caplog):

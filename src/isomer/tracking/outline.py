@@ -14,6 +14,7 @@ from isomer.tracking.geometry import (
     depth_in,
     draw_box,
     largest_region,
+    measure_thickness,
     remove_thin,
     spread_points,
     subtract,
@@ -26,6 +27,7 @@ _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly f
 _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
 _MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
 _MAX_TAKEN = 0.7  # fraction of one that other objects may have
+_MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
 
 
@@ -60,6 +62,8 @@ def outline_objects(
     min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
     for box, *ridden in beings:
         logits = outline_box(close_up, box)
+        if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
+            continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
         if coverage(free, (logits > 0) & ~taken) > TRACKING.min_support and coverage(taken, logits > 0) < _MAX_TAKEN:
             objects.append(np.max([logits, *(outline_box(close_up, item) for item in ridden)], 0))
             free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
