@@ -120,6 +120,18 @@ def test_somebody_who_hurries_through_an_empty_shot_is_found(color_sam):
     assert not any(frame.mask().any() for frame in frames[:48] + frames[100:])
 
 
+@pytest.mark.parametrize(("probability", "length", "is_taken"), [(0.7, 110, False), (1, 110, True), (0.7, 20, True)])
+def test_doubtful_furniture_is_no_object_while_somebody_may_still_come(color_sam, probability, length, is_taken):
+    def doubt_the_furniture(_, values):
+        values[:, : values.shape[1] // 3] *= probability
+
+    walker = MovingBox(RED, (60, 80), lambda n: (320 - 4 * (n - 70), 60) if n > 70 else None)
+    images, truths = render([MovingBox(BLUE, (60, 60), lambda n: (15, 100)), walker], length)
+    frames = list(create_segmenter(ErringBackend(doubt_the_furniture))(images))
+    assert {frame.mask()[130, 45] for frame in frames[:40]} == {is_taken}
+    assert length < 100 or frames[95].mask()[truths[95] == 2].mean() > 0.9
+
+
 def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
     def show_it_alone(_, values):
         values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5

@@ -8,7 +8,7 @@ from itertools import pairwise
 import numpy as np
 
 from isomer.flow.own_motion import measure_motion_against_surroundings
-from isomer.masks import Mask, Probability
+from isomer.masks import Mask, Probability, iou, label_regions, touched_regions
 from isomer.networks.detector import Detect
 from isomer.tracking.geometry import contact, coverage, draw_box, subtract
 from isomer.tracking.outline import find_core, outline_objects, select_shown
@@ -21,6 +21,7 @@ _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first 
 _MIN_VOTES = 3  # that show a new object
 _MIN_PRESENCE = 0.6  # fraction of the votes since its first one that show a small new object
 _AT_REST = 0.0005  # motion in two frames, as a fraction of the diagonal, that is the noise of the flow
+_SURE_VOTE = 0.8  # IoU of a region at the probabilities 0.9 and 0.1 from which on a thing at rest is an object
 _MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
 _CLEAR = 0.7  # rank by area of the vote in which objects are outlined; the largest is often a mistake
@@ -53,6 +54,7 @@ class ObjectGroup:
         self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
         self._is_chosen = False  # whether the shot has had an object
+        self._was_empty = False  # whether votes have shown furniture before that
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
 
     def advance(self, source: int, target: int) -> None:
@@ -79,6 +81,9 @@ class ObjectGroup:
             if not self._stays(track, shown):
                 self._end(track, shown)
         self.tracks = [track for track in self.tracks if track.logits]
+        if not (self._is_chosen or self._in_front or (is_end and self.votes.keys[0] == 0)):
+            for position, mask in shown.items():
+                self._refuse_furniture(position, mask)
         for _ in range(_ROUNDS):
             if self._count_voted() >= TRACKING.max_objects or not self._begin_objects(is_end):
                 break
@@ -200,6 +205,26 @@ class ObjectGroup:
             self._refused |= {n: self._refused.get(n, False) | cores[n] for n in shown}
         return True
 
+    def _refuse_furniture(self, position: int, mask: Mask) -> None:
+        """Refuse the unsure regions of a vote that do not move: until somebody comes, the proposer takes a stove."""
+        keys, vote = self.votes.keys, self.votes[position]
+        other = min((key for key in keys if key != position), key=lambda key: abs(key - position), default=None)
+        count, labels = label_regions(vote)
+        for region in (labels == label for label in range(1, count)):
+            near = touched_regions(vote > 0.1, region)
+            if other is not None and (region & mask).any() and iou(near & (vote > 0.9), near) < _SURE_VOTE:
+                own, _ = measure_motion_against_surroundings(self.tracker.frames.link(position, other), region)
+                if own < 2 * _AT_REST:
+                    self._refused[position] = self._refused.get(position, False) | region
+                    self._was_empty |= bool(np.count_nonzero(region) > np.count_nonzero(mask) / 2)
+
+    def _cut_before_entrance(self, track: Track, position: int) -> None:
+        """Take a first object out of the empty scene before it, in which SAM 2 finds something that looks like it."""
+        masks = track.read_masks(n for n in self.votes.positions if n < position)
+        free = {n: (self.votes[n] > 0.5) & ~self._refused.get(n, np.False_) for n in masks}
+        last = max((n for n, mask in masks.items() if coverage(free[n], mask) < TRACKING.lost_support), default=-1)
+        track.forget(lambda n: n <= last)
+
     def _is_scenery(self, masks: Mapping[int, Mask], drawn: Mapping[int, Mask]) -> bool:
         """Whether a late object moves with its surroundings: without a better one, the proposer takes a parked car."""
         if not self._is_chosen or self._in_front:
@@ -241,6 +266,8 @@ class ObjectGroup:
         tracks = [tracker.begin(position, logits, around) for logits in outlines]
         del tracks[TRACKING.max_objects - self._count_voted() :]
         self.trace(tracks, position)
+        for track in tracks if self._was_empty and not self._is_chosen else ():
+            self._cut_before_entrance(track, position)
         return tracks
 
 
