@@ -210,6 +210,23 @@ def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, 
     assert color_sam.encoded <= one + 3  # their first outlines have close-ups of their own
 
 
+def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_listed_once(color_network, monkeypatch):
+    arm = MovingBox(BLUE, (50, 70), lambda n: (90 + n, 70))  # in front, so the person has the same box without it
+    monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
+    monkeypatch.setattr(
+        "isomer.tracking.group.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
+    )
+    monkeypatch.setattr("isomer.tracking.tracks.KeyFrameTracker.advance", copy_masks)
+    frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
+    assert frames[1].names == {1: "person"}
+    assert iou(frames[1].labels == 1, truths[1] > 0) > 0.9
+
+
+def copy_masks(_, tracks, source, target, *__, **___):
+    for track in tracks:
+        track.logits.setdefault(target, track.logits[source])
+
+
 def test_a_blank_frame_does_not_end_a_named_thing(color_network):
     frames, truths = zip(*render_boxes([MovingBox(BLUE, (70, 70), lambda n: (40 + n, 60))], 30), strict=True)
     images = [frame.image * np.uint8(frame.index != 27) for frame in frames]

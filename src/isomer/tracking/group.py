@@ -10,10 +10,10 @@ import numpy as np
 from isomer.flow.own_motion import measure_motion_against_surroundings
 from isomer.masks import Mask, Probability, iou, label_regions, touched_regions
 from isomer.networks.detector import Detect
-from isomer.tracking.geometry import contact, coverage, draw_box, subtract
+from isomer.tracking.geometry import box_around, contact, coverage, draw_box, subtract
 from isomer.tracking.outline import find_core, outline_objects, select_shown
 from isomer.tracking.rules import RULES, TRACKING
-from isomer.tracking.things import list_beings
+from isomer.tracking.things import is_same_box, list_beings
 from isomer.tracking.tracks import KeyFrameTracker, Track
 from isomer.tracking.votes import Votes
 
@@ -99,11 +99,18 @@ class ObjectGroup:
     def add(self, track: Track) -> Track:
         """Keep a new object, which replaces its own parts from its first frame on.
 
+        A named one is replaced only by its like: somebody's second outline may have an arm that the first lacks.
+
         Returns:
             Its track, which is that of the oldest part if it has any, so that the ID stays.
         """
         masks = track.read_masks(self.votes.keys)
-        alike = (other for other in self.tracks if other.name in (None, track.name))
+        named = (other for other in self.tracks if other.name is not None and track.name in (None, other.name))
+        twins = [other for other in named if _have_same_boxes(other.read_masks(masks), masks)]
+        if whole := next((twin for twin in twins if _is_covered(masks, twin.read_masks(masks))), None):
+            whole.logits = track.logits | whole.logits
+            return whole
+        alike = (other for other in self.tracks if other.name in (None, track.name) or other in twins)
         parts = [other for other in alike if _is_covered(other.read_masks(masks), masks)]
         for part in parts:
             part.forget(lambda position: position >= min(masks))
@@ -111,7 +118,7 @@ class ObjectGroup:
             self.tracks.append(track)
             return track
         oldest = parts[0]
-        oldest.reference, oldest.name = track.reference, track.name
+        oldest.reference, oldest.name = track.reference, oldest.name if track.name is None else track.name
         oldest.logits, oldest.memories = oldest.logits | track.logits, oldest.memories | track.memories
         return oldest
 
@@ -278,6 +285,10 @@ def _count_common(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> int:
 
 def _is_covered(masks: Mapping[int, Mask], by: Mapping[int, Mask]) -> bool:
     return _count_common(masks, by) > RULES.same_mask * _count_common(masks, masks)
+
+
+def _have_same_boxes(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> bool:
+    return 2 * sum(is_same_box(box_around(mask), box_around(others[n])) for n, mask in masks.items()) > len(masks)
 
 
 def _is_attached(part: Mask, whole: Mask) -> bool:
