@@ -1,7 +1,4 @@
-"""Segment a video into its results: the command, Python, a batch and the server all do it here.
-
-This is the only place that knows which sources the options allow.
-"""
+"""Segment a video into its results: the command, Python, a batch and the server all do it here."""
 
 from __future__ import annotations
 

@@ -54,7 +54,7 @@ class ObjectGroup:
         self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
         self._is_chosen = False  # whether the shot has had an object
-        self._was_empty = False  # whether votes have shown furniture before that
+        self._was_empty = False  # whether the votes before the first object have shown mostly furniture
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
 
     def advance(self, source: int, target: int) -> None:
@@ -216,10 +216,12 @@ class ObjectGroup:
         """Refuse the unsure regions of a vote that do not move: until somebody comes, the proposer takes a stove."""
         keys, vote = self.votes.keys, self.votes[position]
         other = min((key for key in keys if key != position), key=lambda key: abs(key - position), default=None)
+        if other is None:
+            return
         count, labels = label_regions(vote)
         for region in (labels == label for label in range(1, count)):
             near = touched_regions(vote > 0.1, region)
-            if other is not None and (region & mask).any() and iou(near & (vote > 0.9), near) < _SURE_VOTE:
+            if (region & mask).any() and iou(near & (vote > 0.9), near) < _SURE_VOTE:
                 own, _ = measure_motion_against_surroundings(self.tracker.frames.link(position, other), region)
                 if own < 2 * _AT_REST:
                     self._refused[position] = self._refused.get(position, False) | region

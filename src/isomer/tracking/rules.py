@@ -21,11 +21,11 @@ class ChoiceRules:
     doubt: float = 1.0
     # part of an object from which on a piece of it is a thing of its own
     min_share: float = 0.2
-    # probability from which on a detection counts, and a region of the stream stays that the tracker does not confirm
+    # probability from which on a detection counts, and a region stays that redrawing does not confirm
     certainty: float = 0.85
     # probability below which a box inside another repeats it, and the detector looks again at a named thing
     proof: float = 0.95
-    # fit of the stream's mask to a box from which on the stream shows that thing
+    # fit of the salient pixels to a box from which on that thing is salient
     support: float = 0.6
     # similarity of two sightings of one thing
     min_link: float = 0.2
