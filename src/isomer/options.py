@@ -87,7 +87,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, appearance=224, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(key_interval=6, passes=3, tracking=672),
+    "best": QualityPreset(key_interval=6, passes=3, tracking=896),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""
 
@@ -240,7 +240,7 @@ class SegmenterOptions(OptionGroup):
     _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
     tracking: int | None = option(
         None,
-        "keep objects steady: outline each once and track it, on close-ups of N x N pixels; 0 turns it off",
+        "keep objects steady: outline each once and track it, on close-ups of up to N x N pixels; 0 turns it off",
         kind=int,
         choices=(0, 448, 672, 896),
         default_text=f"{_preset_text('tracking')}; with a model, detail or appearance of your own: 0",

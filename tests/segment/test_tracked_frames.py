@@ -132,6 +132,31 @@ def test_doubtful_furniture_is_no_object_while_somebody_may_still_come(color_sam
     assert length < 100 or frames[95].mask()[truths[95] == 2].mean() > 0.9
 
 
+def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(color_sam):
+    def hide_the_left(_, values):
+        values[:, : values.shape[1] // 3] = 0
+
+    walker = MovingBox(RED, (60, 80), lambda n: (320 - 6 * (n - 19), 60) if n >= 20 else None)
+    images, truths = render([MovingBox(RED, (60, 60), lambda n: (15, 100) if n < 20 else None), walker], 46)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = list(create_segmenter(ErringBackend(hide_the_left))(images))
+    assert not any(frame.mask()[:, :100].any() for frame in frames)
+    assert worst(frames[28:], truths[28:], 2) > 0.8
+
+
+@pytest.mark.parametrize(("left", "is_kept"), [(70, True), (215, False)])
+def test_weak_votes_keep_a_moving_thing_only_in_front_of_an_object(color_sam, left, is_kept):
+    def show_little_of_it(number, values):
+        rows, columns = np.divide(values.shape, (192, 320))
+        top = 130 if number < 3 else 80
+        values[int(top * rows) : int(130 * rows), int(left * columns) : int((left + 105) * columns)] = 0
+
+    boxes = [MovingBox(RED, (150, 140), lambda n: (40, 16)), MovingBox(BLUE, (70, 60), lambda n: (left + n // 2, 70))]
+    images, truths = render(boxes, 48)
+    frames = create_segmenter(ErringBackend(show_little_of_it))(images)
+    assert {frame.mask()[truth == 2].mean() > 0.8 for frame, truth in zip(frames, truths, strict=True)} == {is_kept}
+
+
 def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
     def show_it_alone(_, values):
         values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5
@@ -210,8 +235,8 @@ def test_a_shard_has_the_maps_of_the_whole_video_and_ids_outlast_a_restart(color
     [
         ({}, 448),
         ({"size": 256, "key_interval": 6}, 448),
-        ({"quality": "best"}, 672),
-        ({"quality": "best", "detail": 0}, 672),
+        ({"quality": "best"}, 896),
+        ({"quality": "best", "detail": 0}, 896),
         ({"quality": "best", "passes": 1}, 0),
         ({"quality": "fast"}, 0),
         ({"quality": "fast", "passes": 3}, 448),

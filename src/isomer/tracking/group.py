@@ -7,12 +7,12 @@ from itertools import pairwise
 
 import numpy as np
 
-from isomer.flow.own_motion import measure_motion_against_surroundings
 from isomer.masks import Mask, Probability, iou, label_regions, touched_regions
 from isomer.networks.detector import Detect
 from isomer.tracking.geometry import box_around, contact, coverage, draw_box, subtract
 from isomer.tracking.outline import find_core, outline_objects, select_shown
 from isomer.tracking.rules import RULES, TRACKING
+from isomer.tracking.scenery import find_motion, is_at_rest
 from isomer.tracking.things import is_same_box, list_beings
 from isomer.tracking.tracks import KeyFrameTracker, Track
 from isomer.tracking.votes import Votes
@@ -20,10 +20,9 @@ from isomer.tracking.votes import Votes
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
 _MIN_VOTES = 3  # that show a new object
 _MIN_PRESENCE = 0.6  # fraction of the votes since its first one that show a small new object
-_AT_REST = 0.0005  # motion in two frames, as a fraction of the diagonal, that is the noise of the flow
 _SURE_VOTE = 0.8  # IoU of a region at the probabilities 0.9 and 0.1 from which on a thing at rest is an object
 _MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
-_PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
+_MIN_HELD = 0.35  # the same for a thing in front of others
 _CLEAR = 0.7  # rank by area of the vote in which objects are outlined; the largest is often a mistake
 
 
@@ -54,16 +53,12 @@ class ObjectGroup:
         self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
         self._is_chosen = False  # whether the shot has had an object
-        self._was_empty = False  # whether the votes before the first object have shown mostly furniture
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
 
     def advance(self, source: int, target: int) -> None:
-        """Track the objects into the next key frame. One that was gone returns only where the proposer shows it."""
+        """Track the objects into the next key frame."""
         self.tracker.advance(self.tracks, source, target)
-        for track in self.tracks:
-            has_returned = target in track.logits and source not in track.logits and track.name is None
-            if has_returned and coverage(self.votes[target] > 0.5, track.logits[target] > 0) < TRACKING.min_support:
-                track.forget(lambda position: position == target)
+        self._check_jumps(self.tracks, source, target)
 
     def choose(self, is_end: bool) -> None:
         """End the objects that are gone or that the votes have left, and begin new ones in all key frames that wait.
@@ -95,6 +90,7 @@ class ObjectGroup:
         for walk in keys[keys.index(position) :], keys[keys.index(position) :: -1]:
             for source, target in pairwise(walk):
                 tracker.advance(tracks, source, target, tracker.unite(self.tracks, target) > 0.5, is_known=True)
+                self._check_jumps(tracks, source, target)
 
     def add(self, track: Track) -> Track:
         """Keep a new object, which replaces its own parts from its first frame on.
@@ -163,7 +159,9 @@ class ObjectGroup:
             return False
         if not masks or not any(mask.any() for mask in shown.values()):
             return bool(track.logits)
-        return _count_common(masks, shown) >= TRACKING.lost_support * _count_common(masks, masks)
+        return _count_common(masks, shown) >= TRACKING.lost_support * _count_common(masks, masks) or self._is_held(
+            track
+        )
 
     def _end(self, track: Track, shown: Mapping[int, Mask]) -> None:
         """End an object after the last vote that supports it: SAM 2 may have gone over to another only then."""
@@ -201,16 +199,29 @@ class ObjectGroup:
         position = new[int(_CLEAR * (len(new) - 1) + 0.5)]
         is_kept = False
         for track in self._track_new(position, drawn[position], total_area):
-            masks = track.read_masks(shown)
-            added = _count_common(masks, {n: ~drawn[n] for n in masks})
-            needed = max(TRACKING.min_support * added, TRACKING.min_area * total_area / 2 * len(masks))
-            is_confirmed = len(masks) >= needed_votes and _count_common(masks, free) > needed
-            if is_confirmed and not self._is_scenery(masks, drawn):
-                self._add_voted(track, position, masks)
+            if self._is_confirmed(track, free, drawn, needed_votes, total_area) and not self._is_scenery(track, drawn):
+                self._add_voted(track, position, track.read_masks(shown))
                 is_kept = True
         if not is_kept:
             self._refused |= {n: self._refused.get(n, False) | cores[n] for n in shown}
         return True
+
+    def _is_confirmed(
+        self, track: Track, free: Mapping[int, Mask], drawn: Mapping[int, Mask], needed_votes: int, total_area: float
+    ) -> bool:
+        """Whether the votes show enough of what a new object adds; less will do if its absence would leave a hole."""
+        masks = track.read_masks(free)
+        added, shown = _count_common(masks, {n: ~drawn[n] for n in masks}), _count_common(masks, free)
+        if len(masks) < needed_votes or shown <= TRACKING.min_area * total_area / 2 * len(masks):
+            return False
+        return shown > TRACKING.min_support * added or (shown > TRACKING.held_support * added and self._is_held(track))
+
+    def _is_held(self, track: Track) -> bool:
+        """Whether a thing moves in front of the other objects, as a kettle does in front of a shirt."""
+        masks = track.read_masks(self.votes.positions)
+        others = [other for other in self.tracks if other is not track]
+        contacts = [contact(mask, subtract(self.tracker.unite(others, n) > 0.5, mask)) for n, mask in masks.items()]
+        return sum(contacts) > _MIN_HELD * len(masks) and 2 * sum(self._find_motion(track).values()) > len(masks)
 
     def _refuse_furniture(self, position: int, mask: Mask) -> None:
         """Refuse the unsure regions of a vote that do not move: until somebody comes, the proposer takes a stove."""
@@ -221,31 +232,29 @@ class ObjectGroup:
         count, labels = label_regions(vote)
         for region in (labels == label for label in range(1, count)):
             near = touched_regions(vote > 0.1, region)
-            if (region & mask).any() and iou(near & (vote > 0.9), near) < _SURE_VOTE:
-                own, _ = measure_motion_against_surroundings(self.tracker.frames.link(position, other), region)
-                if own < 2 * _AT_REST:
-                    self._refused[position] = self._refused.get(position, False) | region
-                    self._was_empty |= bool(np.count_nonzero(region) > np.count_nonzero(mask) / 2)
+            is_unsure = (region & mask).any() and iou(near & (vote > 0.9), near) < _SURE_VOTE
+            if is_unsure and is_at_rest(self.tracker.frames, region, position, other):
+                self._refused[position] = self._refused.get(position, False) | region
 
-    def _cut_before_entrance(self, track: Track, position: int) -> None:
-        """Take a first object out of the empty scene before it, in which SAM 2 finds something that looks like it."""
-        masks = track.read_masks(n for n in self.votes.positions if n < position)
-        free = {n: (self.votes[n] > 0.5) & ~self._refused.get(n, np.False_) for n in masks}
-        last = max((n for n, mask in masks.items() if coverage(free[n], mask) < TRACKING.lost_support), default=-1)
-        track.forget(lambda n: n <= last)
+    def _check_jumps(self, tracks: Sequence[Track], source: int, target: int) -> None:
+        """An object returns or jumps only to where a vote shows it: SAM 2 may have found something that is like it."""
+        for track in tracks:
+            if track.name is None and target in track.logits and not self.tracker.continues(track, source, target):
+                shown = (self.votes[target] > 0.5) & ~self._refused.get(target, np.False_)
+                needed = TRACKING.lost_support if source in track.logits else TRACKING.min_support
+                if coverage(shown, track.logits[target] > 0) < needed:
+                    track.remove(target)
 
-    def _is_scenery(self, masks: Mapping[int, Mask], drawn: Mapping[int, Mask]) -> bool:
-        """Whether a late object moves with its surroundings: without a better one, the proposer takes a parked car."""
+    def _is_scenery(self, track: Track, drawn: Mapping[int, Mask]) -> bool:
+        """Whether a late object moves with its surroundings in most frames, apart from the other objects."""
         if not self._is_chosen or self._in_front:
             return False
-        frames, keys, votes = self.tracker.frames, self.votes.keys, []
-        for position, mask in masks.items():
-            other = min(position + 2, keys[-1]) if position < keys[-1] else max(position - 2, keys[0])
-            if other != position:
-                own, around = measure_motion_against_surroundings(frames.link(position, other), mask)
-                is_carried = own < _AT_REST or (own < _PARALLAX * around and mask.mean() < TRACKING.near_area)
-                votes.append(is_carried and not contact(mask, drawn[position]))
-        return bool(2 * sum(votes) > len(votes))
+        masks, moves = track.read_masks(drawn), self._find_motion(track)
+        return 2 * sum(not (moves[n] or contact(masks[n], drawn[n])) for n in masks.keys() & moves) > len(moves)
+
+    def _find_motion(self, track: Track) -> dict[int, bool]:
+        masks, keys = track.read_masks(self.votes.positions), self.votes.keys
+        return find_motion(self.tracker.frames, masks, keys[0], keys[-1])
 
     def _add_voted(self, track: Track, position: int, masks: Mapping[int, Mask]) -> None:
         """Keep a new object of the votes. If it is a part of another, that one goes on with it."""
@@ -275,8 +284,6 @@ class ObjectGroup:
         tracks = [tracker.begin(position, logits, around) for logits in outlines]
         del tracks[TRACKING.max_objects - self._count_voted() :]
         self.trace(tracks, position)
-        for track in tracks if self._was_empty and not self._is_chosen else ():
-            self._cut_before_entrance(track, position)
         return tracks
 
 

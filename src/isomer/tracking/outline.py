@@ -6,12 +6,13 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from isomer.masks import Logits, Mask, iou
+from isomer.masks import Logits, Mask, iou, touched_regions
 from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp
 from isomer.tracking.geometry import (
     box_around,
     coverage,
     depth_in,
+    distance_to,
     draw_box,
     largest_region,
     measure_thickness,
@@ -28,6 +29,7 @@ _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square r
 _MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
 _MAX_TAKEN = 0.7  # fraction of one that other objects may have
 _MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
+_BOX_MARGIN = 0.12  # by which the map may widen a box, as a fraction of the square root of its area
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
 
 
@@ -61,7 +63,7 @@ def outline_objects(
     objects: list[Logits] = []
     min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
     for box, *ridden in beings:
-        logits = outline_box(close_up, box)
+        logits = outline_box(close_up, _widen(box, free))
         if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
             continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
         if coverage(free, (logits > 0) & ~taken) > TRACKING.min_support and coverage(taken, logits > 0) < _MAX_TAKEN:
@@ -80,6 +82,13 @@ def outline_objects(
     if not objects and np.count_nonzero(first) > total_area / 2:  # SAM 2 can track what it does not find by itself
         return [np.where(first, CERTAIN, -CERTAIN)]
     return objects
+
+
+def _widen(box: Box, free: Mask) -> Box:
+    """Return a box with what the map shows just outside it: the detector often cuts off a foot or a tail."""
+    inside = draw_box(box, free.shape)
+    is_near = distance_to(inside) < _BOX_MARGIN * np.count_nonzero(inside) ** 0.5
+    return box_around(inside | touched_regions(free & is_near, free & inside))
 
 
 def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:

@@ -53,6 +53,8 @@ class TrackingRules:
     # support from which on an object begins or returns, and below which it ends
     min_support: float = 0.6
     lost_support: float = 0.15
+    # support from which on a thing begins that moves in front of another object
+    held_support: float = 0.3
     # area from which on a region that no object explains may become one, and from which on it may in a few frames
     # only; both as fractions of the area of all objects
     min_area: float = 0.04

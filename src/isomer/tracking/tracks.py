@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import pairwise, repeat
-from math import inf
+from math import ceil, inf
 
 import cv2
 import numpy as np
@@ -34,6 +34,7 @@ LAST_LOGITS = -2, 4
 """Limits of an object's last logits in its next ones; SAM 2 loses parts more often than it invents them."""
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
+_MIN_OVERLAP = 0.05  # fraction of a mask that has to be where it is expected; with less the object has jumped
 _HAIR = np.float32(0.4)  # added to the logits of a map, because SAM 2's outline runs inside hair and fur
 _NEAR = np.ones((5, 5), np.uint8)  # the pixels of the flow around a change that count as changed too
 
@@ -58,6 +59,10 @@ class Track:
         """Return its masks by position, in those of some key frames in which it is visible."""
         return {position: self.logits[position] > 0 for position in positions if position in self.logits}
 
+    def remove(self, position: int) -> None:
+        """Take it out of a key frame."""
+        self.forget(lambda other: other == position)
+
     def forget(self, is_needless: Callable[[int], bool]) -> None:
         """Remove what it has at some positions."""
         self.logits = {n: logits for n, logits in self.logits.items() if not is_needless(n)}
@@ -70,7 +75,7 @@ class KeyFrameTracker:
     Args:
         sam: The network.
         frames: The frames.
-        side: Side in pixels of the close-ups that the network reads.
+        side: Largest side in pixels of the close-ups that the network reads; small frames get less.
         smoothing: Weight of an object's last logits in its next ones, where the picture is the same.
     """
 
@@ -84,12 +89,13 @@ class KeyFrameTracker:
 
         A finer one has more pixels, unless the frame has few. It is for first outlines, whose mistakes last.
         """
-        window = place_window(around)
+        window, frame_side = place_window(around), max(self.frames.frame(position).size)
+        side = min(self._side, max(ceil(frame_side / SIDE_STEP) * SIDE_STEP, SIDE))
         if is_finer and around.size >= _MIN_FINER**2:
-            return CloseUp(self._sam, self.frames.image(position), window, around.shape, self._side + SIDE_STEP)
+            return CloseUp(self._sam, self.frames.image(position), window, around.shape, side + SIDE_STEP)
         if (close_up := self._close_ups.pop((position, window), None)) is None:
             image, shape = self.frames.image(position), self.frames.map_shape(position)
-            close_up = CloseUp(self._sam, image, window, shape, self._side)
+            close_up = CloseUp(self._sam, image, window, shape, side)
         self._close_ups[position, window] = close_up
         if len(self._close_ups) > MAX_CLOSE_UPS:
             self._close_ups.popitem(last=False)
@@ -141,6 +147,14 @@ class KeyFrameTracker:
                     proposal = proposal._replace(logits=proposal.logits + inertia * carried[track].clip(*LAST_LOGITS))
                 track.logits[target], track.memories[target] = proposal.logits, close_up.memorize(proposal)
 
+    def continues(self, track: Track, source: int, target: int) -> bool:
+        """Whether an object is in two key frames, and in the second one where it was or where the flow takes it."""
+        if source not in track.logits or target not in track.logits:
+            return False
+        last = track.logits[source]
+        expected = np.maximum(last, carry_map(last, self.frames.link(target, source).flow)) > 0
+        return coverage(expected, track.logits[target] > 0) > _MIN_OVERLAP
+
     def unite(self, tracks: Sequence[Track], position: int) -> Probability:
         """Return the map of some objects in a key frame. It is a sum, so that no seam shows where they touch."""
         total = np.zeros(self.frames.map_shape(position), np.float32)
@@ -172,6 +186,10 @@ class KeyFrameTracker:
             middle = (start + end) // 2
             ahead = carry_map(self.unite(tracks, end), self.frames.link(middle, end).flow) > 0.5
             self.advance(tracks, start, middle, ahead)
+            for track in tracks:  # before somebody enters, SAM 2 may find something that looks like them
+                ends = track.logits.keys() & {start, end}
+                if len(ends) < 2 and not any(self.continues(track, known, middle) for known in ends):
+                    track.remove(middle)
             stops.insert(stops.index(end), middle)
 
     def interpolate(
