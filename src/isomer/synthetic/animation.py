@@ -90,6 +90,8 @@ class _Animator:
             field = camera + (ground - camera)[row, column]  # what stands on the ground moves like it
             if sprite.owner is None:
                 field = field + self.pan * np.float32(rng.uniform(0, 1.5))
+                if rng.random() < 0.5:  # a camera in the hand shifts what is near in any direction, and a bed gives way
+                    field = field + self.draw_shift(0.006, 1) + self.draw_ripples()
             elif sprite.owner in moving:
                 field = field + self.draw_own_motion(sprite.alpha, composition.kinds[sprite.owner])
             elif composition.kinds[sprite.owner] in ("person", "animal") and rng.random() < 0.4:  # bystanders fidget

@@ -30,6 +30,7 @@ _VEHICLES, _ANIMALS = range(2, 10), range(16, 26)  # IDs of COCO
 _RIDDEN = {"bicycle", "motorcycle", "horse", "boat", "elephant"}
 _KINDS: dict[Kind, float] = {"person": 0.4, "animal": 0.27, "vehicle": 0.18, "thing": 0.15}  # fractions of the cutouts
 _MAX_HOLE = 0.22  # fraction of a photograph that may be filled in when it serves as a background
+_FOREGROUND = 0.35  # fraction of the people and animals before which something lies near the camera
 _CACHED = 2048  # photographs in memory, about 1 MB each at 448 pixels
 
 
@@ -136,7 +137,9 @@ class Composer:
     def still(self, rng: np.random.Generator, size: tuple[int, int]) -> Composition:
         """Create a composition of one photograph with its own object."""
         builder = _Builder(self, rng, size)
-        return builder.finish(*builder.add_photograph("any", 0.15), lead=0)
+        images = builder.add_photograph("any", 0.15)
+        builder.add_foreground(0)
+        return builder.finish(*images, lead=0)
 
     def choose(self, rng: np.random.Generator, group: str) -> _Photograph:
         """Return a photograph of a group by its weight; any if the group has none."""
@@ -182,6 +185,7 @@ class _Builder:
             self.add_object(kind, self.draw_extent(0.14, 0.6), rng.uniform(0, 1), rng.uniform(0.3, 0.75))
         if rng.random() < 0.3:
             self.add_scenery()
+        self.add_foreground(lead)
         return self.finish(*images, lead=lead)
 
     def finish(self, photograph: Image, background: Image, lead: int | None) -> Composition:
@@ -316,6 +320,30 @@ class _Builder:
         if not is_shadow:
             image = np.asarray(cv2.blur(cv2.warpAffine(sprite.image, matrix, self.size), (5, 2)), np.uint8)
         self.sprites.append(Sprite(image, alpha.astype(np.uint8), sprite.foot, sprite.owner, is_solid=False))
+
+    def add_foreground(self, lead: int) -> None:
+        """Sometimes add something large at the lower border, before a person or an animal: a cushion, a cart, a desk."""
+        rng, (width, height) = self.rng, self.size
+        if self.kinds[lead] not in ("person", "animal") or rng.random() > _FOREGROUND:
+            return
+        center = width * rng.uniform(0.1, 0.9), height * rng.uniform(0.85, 1.1)
+        cutout, kind = self.read("thing")
+        if kind == "thing" and rng.random() < 0.5:
+            sprite = self.place(cutout, self.draw_extent(0.6, 1.2), center, rng.normal(0, 0.3))
+            image, alpha = sprite.image, sprite.alpha
+        else:
+            axes = 2 * width * rng.uniform(0.25, 1.2), 2 * height * rng.uniform(0.15, 0.4)
+            alpha = np.zeros((height, width), np.uint8)
+            cv2.ellipse(alpha, (center, axes, rng.normal(0, 12)), 255, -1, cv2.LINE_AA)
+            image = self.create_background()[0] if rng.random() < 0.6 else self.create_material()
+        self.sprites.append(Sprite(image, alpha, (center[0], 2.0 * height)))
+
+    def create_material(self) -> Image:
+        """Return an enlarged part of a thing, such as its cloth."""
+        cutout = self.read("thing")[0]
+        x, y, w, h = cutout.box
+        part = cutout.image[y + h // 3 : y + h - h // 3, x + w // 3 : x + w - w // 3]
+        return np.asarray(cv2.convertScaleAbs(cv2.resize(part, self.size), alpha=self.rng.uniform(0.3, 1)), np.uint8)
 
     def add_scenery(self) -> None:
         """Add posts, a rail or a bush of another photograph before the objects."""
