@@ -32,7 +32,7 @@ class ColorSam:
         inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
         return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())
 
-    def attend(self, features: Features, references: Sequence[Memory], previous: Memory | None = None) -> Features:
+    def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         inside, color = references[0]
         return features._replace(coarse=features.fine == color if color else inside)
 

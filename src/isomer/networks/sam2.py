@@ -87,14 +87,14 @@ class Sam2:
         outputs = self._encode({"image": cv2.resize(image, (side, side), interpolation=interpolation)})
         return Features(*(values.astype(np.float16) for values in outputs))
 
-    def attend(self, features: Features, references: Sequence[Memory], previous: Memory | None = None) -> Features:
-        """Return features in which `decode` finds the object of some reference frames and of the frame before."""
-        memories = [*references, *([previous] if previous else [])]
+    def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
+        """Return features in which `decode` finds the object of references and of recent frames, nearest first."""
+        memories = [*references, *filter(None, recent)]
         inputs: dict[str, NDArray[Any]] = {
             "coarse": features.coarse.astype(np.float32),
             "memories": np.stack([memory.cells for memory in memories]),
             "pointers": np.stack([memory.pointer for memory in memories]),
-            "ages": (np.arange(len(memories)) >= len(references)).astype(np.int64),
+            "ages": np.maximum(np.arange(len(memories), dtype=np.int64) - len(references) + 1, 0),
         }
         return features._replace(coarse=self._attend(inputs)[0].astype(np.float16))
 

@@ -53,6 +53,7 @@ def track_frames(
     has_objects: bool,
     first_position: int = 0,
     search: Search = Search(),
+    memories: int = 1,
 ) -> Iterator[FrameMaps]:
     """Yield the maps of all frames, without flow.
 
@@ -65,8 +66,10 @@ def track_frames(
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
         search: What the detector adds to the proposer's votes.
+        memories: See `KeyFrameTracker`.
     """
     identities = Identities() if has_objects else None
+    create_tracker = partial(KeyFrameTracker, sam, side=preset.tracking, smoothing=preset.smoothing, memories=memories)
     tracking, earlier = None, None
     for position, prepared in enumerate(frames, first_position):
         frame, is_key, starts_shot, _ = prepared
@@ -85,7 +88,9 @@ def track_frames(
             empty = np.zeros(tracking_size(frame), np.uint8)
             yield FrameMaps(frame, empty, empty, None, empty if has_objects else None, starts_shot)
         else:
-            tracking = tracking or _ShotTracking(sam, detail, preset, identities, starts_shot, search, position)
+            tracking = tracking or _ShotTracking(
+                create_tracker, detail, preset.key_interval, identities, starts_shot, search, position
+            )
             yield from tracking.add(frame, propose_here, is_key)
         earlier = frame
     if tracking:
@@ -100,9 +105,9 @@ class _ShotTracking:
 
     def __init__(
         self,
-        sam: Sam2,
+        create_tracker: Callable[[HeldFrames], KeyFrameTracker],
         detail: TrackedDetail,
-        preset: QualityPreset,
+        key_interval: int,
         identities: Identities | None,
         starts_shot: bool,
         search: Search,
@@ -110,13 +115,12 @@ class _ShotTracking:
     ) -> None:
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
         self._detail, self._identities, self._starts_shot = detail, identities, starts_shot
-        create_tracker = partial(KeyFrameTracker, sam, self._frames, preset.tracking, preset.smoothing)
-        main = ObjectGroup(create_tracker(), keep_main_object, detect=search.detect)
-        self._groups = [main, ObjectGroup(create_tracker(), in_front=main)] if identities else [main]
+        main = ObjectGroup(create_tracker(self._frames), keep_main_object, detect=search.detect)
+        self._groups = [main, ObjectGroup(create_tracker(self._frames), in_front=main)] if identities else [main]
         self._named = NamedObjects(search.choices, start, self._groups)
-        self._budgets = [Budget(group, preset.key_interval) for group in self._groups]
-        self._max_distance = min(preset.key_interval, CALM_DISTANCE)  # from which on a key frame is needed
-        self._may_skip = preset.key_interval >= 2 * MAX_KEY_DISTANCE
+        self._budgets = [Budget(group, key_interval) for group in self._groups]
+        self._max_distance = min(key_interval, CALM_DISTANCE)  # from which on a key frame is needed
+        self._may_skip = key_interval >= 2 * MAX_KEY_DISTANCE
         self._keys = main.votes.keys
         self._last: tuple[int, Propose | None] = -1, None  # position and proposer of the last frame
         self._reached = 0  # last key frame that the objects have reached

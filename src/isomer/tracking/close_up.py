@@ -111,13 +111,13 @@ class CloseUp:
         return np.asarray(np.mean(nearest, 0) + _ROUGH_WEIGHT * rough, np.float32)
 
     def find(
-        self, references: Sequence[Memory], previous: Memory | None = None, expected: Mask | None = None
+        self, references: Sequence[Memory], *recent: Memory | None, expected: Mask | None = None
     ) -> Proposal | None:
         """Return the object of other frames, with logits of the whole frame; None if it is not visible.
 
         Of SAM 2's three masks, it prefers the one that is like the expected mask: not now a shirt, then its wearer.
         """
-        proposals = self._sam.decode(self._sam.attend(self._features, references, previous))
+        proposals = self._sam.decode(self._sam.attend(self._features, references, *recent))
         shape = proposals[0].logits.shape
         near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
         best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import pairwise, repeat
-from math import ceil, inf
+from math import inf
 
 import cv2
 import numpy as np
@@ -41,7 +41,7 @@ _NEAR = np.ones((5, 5), np.uint8)  # the pixels of the flow around a change that
 
 @dataclass(eq=False)
 class Track:
-    """One object. It is outlined in one frame, and found in each other key frame by that frame and by the last one.
+    """One object. It is outlined in one frame, and found in each other key frame by that frame and by recent ones.
 
     Attributes:
         reference: Memory of the frame in which it was outlined.
@@ -59,6 +59,13 @@ class Track:
         """Return its masks by position, in those of some key frames in which it is visible."""
         return {position: self.logits[position] > 0 for position in positions if position in self.logits}
 
+    def recall(self, source: int, target: int, count: int) -> list[Memory]:
+        """Return so many memories by which it is found in a key frame: where it comes from, then the nearest ones."""
+        others = sorted(
+            self.memories.keys() - {source, target}, key=lambda position: (abs(position - target), position)
+        )
+        return [self.memories[position] for position in (source, *others)[:count] if position in self.memories]
+
     def remove(self, position: int) -> None:
         """Take it out of a key frame."""
         self.forget(lambda other: other == position)
@@ -75,12 +82,15 @@ class KeyFrameTracker:
     Args:
         sam: The network.
         frames: The frames.
-        side: Largest side in pixels of the close-ups that the network reads; small frames get less.
+        side: Side in pixels of the close-ups that the network reads.
         smoothing: Weight of an object's last logits in its next ones, where the picture is the same.
+        memories: Number of key frames, beside that of its first outline, by which an object is found in the next.
     """
 
-    def __init__(self, sam: Sam2, frames: FrameWindow, side: int = SIDE, smoothing: float = 1.0) -> None:
-        self.frames, self._sam, self._side = frames, sam, side
+    def __init__(
+        self, sam: Sam2, frames: FrameWindow, side: int = SIDE, smoothing: float = 1.0, memories: int = 1
+    ) -> None:
+        self.frames, self._sam, self._side, self._memories = frames, sam, side, memories
         self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp] = OrderedDict()
 
@@ -89,13 +99,12 @@ class KeyFrameTracker:
 
         A finer one has more pixels, unless the frame has few. It is for first outlines, whose mistakes last.
         """
-        window, frame_side = place_window(around), max(self.frames.frame(position).size)
-        side = min(self._side, max(ceil(frame_side / SIDE_STEP) * SIDE_STEP, SIDE))
+        window = place_window(around)
         if is_finer and around.size >= _MIN_FINER**2:
-            return CloseUp(self._sam, self.frames.image(position), window, around.shape, side + SIDE_STEP)
+            return CloseUp(self._sam, self.frames.image(position), window, around.shape, self._side + SIDE_STEP)
         if (close_up := self._close_ups.pop((position, window), None)) is None:
             image, shape = self.frames.image(position), self.frames.map_shape(position)
-            close_up = CloseUp(self._sam, image, window, shape, side)
+            close_up = CloseUp(self._sam, image, window, shape, self._side)
         self._close_ups[position, window] = close_up
         if len(self._close_ups) > MAX_CLOSE_UPS:
             self._close_ups.popitem(last=False)
@@ -130,7 +139,10 @@ class KeyFrameTracker:
 
         def find(close_up: CloseUp) -> list[Proposal | None]:
             pairs = zip(tracks, expected, strict=True)
-            return [close_up.find([track.reference], track.memories.get(source), mask) for track, mask in pairs]
+            return [
+                close_up.find([t.reference], *t.recall(source, target, self._memories), expected=mask)
+                for t, mask in pairs
+            ]
 
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
