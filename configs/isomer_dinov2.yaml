@@ -1,4 +1,4 @@
-# The network on frozen DINOv2, trained only on data that allows commercial use; isomer_dinov2/card.md names the sources.
+# The network on frozen DINOv2, trained only on data that allows commercial use; `isomer models isomer_dinov2` names the sources.
 #   configs/isomer_dinov2/label.sh SOURCES data
 #   isomer train configs/isomer_dinov2.yaml data.root=data
 # A run that has not reached its last 800 steps is prolonged by --resume and a larger optimizer.steps.

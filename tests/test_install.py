@@ -145,7 +145,7 @@ def test_commands_in_the_readme_table_work(
     (line,) = re.findall(r"<!-- run -->\n```bash\n(.+)\n```", readme)
     assert '. .venv/bin/activate && pip install --prefer-binary ".[demo]" && isomer ' in line
     words = shlex.split(command)[1:]
-    if {"demo", "--commercial", "car"} & {*words}:  # one runs until it is ended, the others download the detector
+    if {"demo", "car"} & {*words}:  # one runs until it is ended, the other downloads the detector
         build_parser().parse_args(add_command(words))
         return
     shutil.copy(car_clip, tmp_path / "clip.mp4")

@@ -55,7 +55,7 @@ COMMANDS = {
     "live": (
         ["clip.mp4"],
         {"max_step", "key_interval", "smoothing", "passes", "batch", "ahead", "stride", "audio", "keep", "drop"}
-        | {"names", "commercial", "tracking"},
+        | {"names", "tracking"},
     ),
     "serve": ([], REQUEST_OPTIONS),
     "demo": ([], REQUEST_OPTIONS),

@@ -16,6 +16,7 @@ from isomer.colors import parse_outline
 from isomer.errors import ArgumentError
 from isomer.object_selector import list_names, parse_selector, parse_time
 from isomer.option_group import OptionGroup, accept_earlier_orders, get_options, option
+from isomer.weights import NETWORKS
 
 if TYPE_CHECKING:
     from isomer.masks import Window
@@ -87,7 +88,7 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, appearance=224, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(key_interval=6, passes=3, tracking=896),
+    "best": QualityPreset(key_interval=6, passes=3, tracking=672),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""
 
@@ -96,13 +97,10 @@ MIN_APPEARANCE = 160
 
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
 _STREAM_OPTIONS = {"detail", "appearance", "passes"}  # whoever gives one wants the maps of the networks themselves
-_OPTIONS_WITH_WEIGHTS = {
-    "model": (None, "a main network"),
-    "detail": (0, "the weights detail"),
-    "appearance": (0, "the weights appearance"),
-    "passes": (1, "a main network"),
-}
-"""Options that load weights which are not for commercial use, each with its value that loads none."""
+FREE_MODEL = "isomer_dinov2"
+"""The main network of `commercial`."""
+_COMMERCIAL_VALUES = {"model": (FREE_MODEL,), "detail": (0,), "appearance": (0,), "passes": (1, 3)}
+"""Options that can ask for non-commercial weights, each with its values that do not."""
 
 
 def _preset_text(name: str) -> str:
@@ -240,7 +238,7 @@ class SegmenterOptions(OptionGroup):
     _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
     tracking: int | None = option(
         None,
-        "keep objects steady: outline each once and track it, on close-ups of up to N x N pixels; 0 turns it off",
+        "keep objects steady: outline each once and track it, on close-ups of N x N pixels; 0 turns it off",
         kind=int,
         choices=(0, 448, 672, 896),
         default_text=f"{_preset_text('tracking')}; with a model, detail or appearance of your own: 0",
@@ -343,7 +341,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     )
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
     names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
-    commercial: bool = option(False, "use only weights that allow paid work; downloads a detector")
+    commercial: bool = option(False, "use only weights that allow paid work")
     _: KW_ONLY
     invert: bool = option(False, "keep the surroundings in place of the object")
     behind: str | Path | None = option(  # noqa: RUF009
@@ -361,27 +359,29 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
         super().__post_init__()
         if not self.commercial:
             return
-        for name, (value_without, weights) in _OPTIONS_WITH_WEIGHTS.items():
-            if (value := getattr(self, name)) not in (None, value_without):
+        for name, allowed in _COMMERCIAL_VALUES.items():
+            if (value := getattr(self, name)) not in (None, *allowed):
                 shown = value if isinstance(value, (str, Path, int)) else type(value).__name__
-                raise ArgumentError(name, shown, f"needs {weights}, which commercial=True rules out; leave one out")
+                raise ArgumentError(name, shown, "needs weights that commercial=True rules out; leave one out")
 
     @property
     def preset_values(self) -> QualityPreset:
-        """Values of the preset options; the detector's things need the tracker, and `commercial` no other weights."""
+        """Values of the preset options; names need the tracker, and `commercial` has networks of its own."""
         values = super().preset_values
-        if self.uses_detector:
+        if self.uses_detector or self.may_name:
             values = replace(values, tracking=values.tracking or QualityPreset.tracking)
-        return replace(values, passes=1, detail=0, appearance=0) if self.commercial else values
+        return replace(values, model=FREE_MODEL, appearance=0) if self.commercial else values
 
     def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
-        """Return the values of the options that another group has too; with `commercial` there is no model."""
+        """Return the values of the options that another group has too; `commercial` chooses its networks itself."""
         values = super().as_dict(group)
-        return values | {"model": None} if self.commercial and "model" in values else values
+        return values | {
+            name: getattr(self, name) for name in ("model", "detail") if self.commercial and name in values
+        }
 
     def for_commercial_use(self) -> VideoOptions:
         """Return the options with `commercial`, and without those that it rules out."""
-        unset: dict[str, Any] = dict.fromkeys(_OPTIONS_WITH_WEIGHTS)
+        unset: dict[str, Any] = dict.fromkeys(_COMMERCIAL_VALUES)
         return replace(self, commercial=True, **unset)
 
     @property
@@ -391,10 +391,18 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
 
     @property
     def uses_detector(self) -> bool:
-        """Whether the detector is among the sources of things."""
-        return bool(self.commercial or self.names or list_names([*self.keep, *self.drop]))
+        """Whether the detector is needed."""
+        return bool(self.names or list_names([*self.keep, *self.drop]))
 
     @property
-    def needs_results(self) -> bool:
-        """Whether the whole video is stored before its first frame is finished."""
-        return self.uses_detector or self.needs_tracking
+    def may_name(self) -> bool:
+        """Whether objects get names if the detector can be had; programs for 0.3.0 and 0.4.0 count on that."""
+        return self.commercial and self.needs_tracking
+
+    @property
+    def is_restricted(self) -> bool:
+        """Whether weights of the package are loaded that rule out paid work."""
+        values = self.preset_values
+        spec = NETWORKS.get(values.model) if isinstance(values.model, str) else None
+        has_model = spec is not None and not spec.license.allows_commercial_use
+        return not self.commercial and bool(has_model or values.detail or values.appearance)

@@ -69,11 +69,13 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
-    if options.tracking is None and "tracking" not in settings:  # the earlier `best` alone had the tracker
-        earlier["tracking"] = QualityPreset.tracking if settings.get("passes") == 3 else 0
-    if options.detail is None and not settings.get("detail"):  # earlier versions had none in any preset
+    if options.tracking is None and "tracking" not in settings:  # only `best` and `commercial` had the tracker
+        earlier["tracking"] = QualityPreset.tracking if settings.get("passes") == 3 or options.commercial else 0
+        earlier |= {"passes": 1} if options.commercial else {}
+    if options.detail is None and settings.get("detail", 0) == 0:  # earlier versions had none in any preset
         earlier["detail"] = 0
-    if options.appearance is None and not settings.get("appearance") and options.preset_values.passes == 1:
+    has_appearance = options.preset_values.appearance and options.preset_values.passes == 1
+    if options.appearance is None and has_appearance and not settings.get("appearance"):
         earlier["appearance"] = 0
     if (
         options.key_interval is None

@@ -12,7 +12,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter, segment_video
 from isomer.cli.main import main
-from isomer.errors import ArgumentError, ArgumentWarning, InputError
+from isomer.errors import ArgumentError, InputError
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, write_image
 from isomer.networks.detector import Detection, Detector, load_detector
@@ -71,9 +71,8 @@ def worst(folder, *ids):
 @pytest.mark.parametrize(
     ("options", "ids"),
     [
-        ("--commercial", [PERSON, DOG]),
-        ("--commercial --crop 170,40,90,130", [DOG]),
-        ("--commercial --keep 2", [DOG]),
+        ("--commercial", [PERSON, DOG, CHAIR, BYSTANDER]),
+        ("--commercial --keep dog --crop 170,40,90,130", [DOG]),
         ("--keep People", [PERSON, BYSTANDER]),
         ("--keep dogs --drop person", [DOG]),
         ("--drop dog", [PERSON, CHAIR, BYSTANDER]),
@@ -93,16 +92,12 @@ def test_a_name_that_the_video_lacks_gets_those_that_it_has(color_network, capsy
 
 def test_objects_are_listed_with_names_and_a_project_gives_the_masks_of_the_command(color_network, capsys):
     assert main(["objects", "clip", "--commercial", "-o", "clip.isomer.json"]) == 0
-    output = capsys.readouterr()
-    assert [line.split()[:2] for line in output.out.splitlines()[1:]] == [
-        ["person", "1"],
-        ["dog", "2"],
-        ["person", "3"],
-    ]
+    names = [line.split()[0] for line in capsys.readouterr().out.splitlines()[1:]]
+    assert sorted(names) == ["chair", "dog", "person", "person"]
     assert run("segment clip.isomer.json --keep dog --format masks -o dog") == 0
     assert worst("dog", DOG) > 0.93
     assert run("segment clip.isomer.json --format masks -o stored") == 0
-    assert run("segment clip --commercial --format masks -o direct") == 0
+    assert run("segment clip --commercial --keep all --format masks -o direct") == 0
     for name in os.listdir("direct"):  # noqa: PTH208
         assert Path("stored", name).read_bytes() == Path("direct", name).read_bytes()
 
@@ -123,7 +118,7 @@ def test_annotations_have_the_categories_of_coco(color_network):
 def test_a_batch_resumes_only_under_the_same_terms(color_network, capsys):
     for _ in range(2):
         assert run("batch clip -o out --commercial --format masks") == 0
-    assert worst(next(Path("out").glob("*_masks")), PERSON, DOG) > 0.93
+    assert worst(next(Path("out").glob("*_masks")), PERSON, DOG, CHAIR, BYSTANDER) > 0.93
     assert run("batch clip -o out --format masks") == 2
     assert "contains a batch with --commercial" in capsys.readouterr().err
 
@@ -135,12 +130,33 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     assert run("objects clip --commercial --end 1 -o clip.isomer.json") == 0
     assert run("correct clip.isomer.json --add 0.1,0.75@0") == 0
     assert run("segment clip.isomer.json --objects --format masks coco -o out") == 0
-    assert "sam2" in opened
+    assert opened >= {"sam2", "isomer_dinov2", "free_detail"}
     assert all(NETWORKS[name].license.allows_commercial_use for name in opened)
-    mask = read_gray(next(Path("out").glob("*_masks/*1.png"))) > 127
-    assert iou(mask, TRUTH[1] > 0) > 0.9
-    categories = json.loads(next(Path("out").glob("*.json")).read_text())["categories"]
-    assert [(entry["id"], entry["name"]) for entry in categories] == [(1, "person"), (18, "dog"), (91, "object")]
+    assert read_gray(next(Path("out").glob("*_masks/*1.png")))[144, 32] == 255
+
+
+@pytest.mark.parametrize("quality", ["fast", "default"])
+def test_commercial_use_needs_no_detector_and_takes_frames_as_they_come(scene, monkeypatch, quality):
+    def fail(*_):
+        raise InputError("cannot be downloaded")
+
+    opened, locate = set(), NetworkSpec.locate
+    monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
+    monkeypatch.setattr(Detector, "__init__", fail)
+    images, truths = zip(*map(scene.render, range(2)), strict=True)
+    segmenter = Segmenter(quality=quality, size=256, commercial=True)
+    for segment in segmenter, segmenter.live:
+        assert iou(list(segment(iter(images)))[-1].mask(), truths[-1] > 0) > 0.75
+    assert all(NETWORKS[name].license.allows_commercial_use for name in opened)
+
+
+def test_commercial_objects_are_listed_without_names_if_there_is_no_detector(color_network, monkeypatch, capsys):
+    def fail(*_):
+        raise InputError("cannot be downloaded")
+
+    monkeypatch.setattr(Detector, "__init__", fail)
+    assert main(["objects", "clip", "--commercial", "--json"]) == 0
+    assert [entry.get("category") for entry in json.loads(capsys.readouterr().out)["objects"]] == [None] * 4
 
 
 @pytest.mark.parametrize("name", [name for name, spec in NETWORKS.items() if not spec.license.allows_commercial_use])
@@ -155,11 +171,6 @@ def test_options_that_need_other_weights_are_refused_by_name(option, capsys):
     assert f"{option}: needs " in capsys.readouterr().err
 
 
-def test_options_of_the_main_network_get_a_warning(color_network):
-    with pytest.warns(ArgumentWarning, match="size: has no effect"):
-        segment_video("clip", "out", formats=["masks"], commercial=True, size=128)
-
-
 def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network, monkeypatch):
     monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
     assert run("objects clip --size 64 -o clip.isomer.json") == 0
@@ -169,7 +180,7 @@ def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color
         segment_video("clip.isomer.json", keep=["dog"])
 
 
-@pytest.mark.parametrize(("options", "ids"), [({"commercial": True}, [PERSON, DOG]), ({"keep": ["dog"]}, [DOG])])
+@pytest.mark.parametrize(("options", "ids"), [({"commercial": True}, [1, 2, 3, 4]), ({"keep": ["dog"]}, [DOG])])
 def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_network, options, ids):
     frames = Segmenter(**options)([frame.image for frame in FRAMES])
     assert min(iou(frame.mask(), np.isin(truth, ids)) for frame, truth in zip(frames, TRUTH, strict=True)) > 0.93
@@ -179,11 +190,11 @@ def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_networ
     assert worst("maps/clip", *ids) > 0.93
 
 
-def test_fast_commercial_use_runs_the_detector_less(color_network, monkeypatch):
+def test_fast_runs_the_detector_less(color_network, monkeypatch):
     calls, detect = [], Detector.__call__
     monkeypatch.setattr(Detector, "__call__", lambda *arguments: calls.append(quality) or detect(*arguments))
     for quality in "fast", "default":
-        assert run(f"segment clip --commercial --quality {quality} --format masks -o {quality}") == 0
+        assert run(f"segment clip --names --quality {quality} --format masks -o {quality}") == 0
     assert (calls.count("fast"), calls.count("default")) == (1, 3)
 
 

@@ -8,6 +8,7 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter
+from isomer.batch import BatchOptions
 from isomer.batch.shards import Shard
 from isomer.formats import BATCH_MANIFEST
 from isomer.masks import iou
@@ -235,8 +236,8 @@ def test_a_shard_has_the_maps_of_the_whole_video_and_ids_outlast_a_restart(color
     [
         ({}, 448),
         ({"size": 256, "key_interval": 6}, 448),
-        ({"quality": "best"}, 896),
-        ({"quality": "best", "detail": 0}, 896),
+        ({"quality": "best"}, 672),
+        ({"quality": "best", "detail": 0}, 672),
         ({"quality": "best", "passes": 1}, 0),
         ({"quality": "fast"}, 0),
         ({"quality": "fast", "passes": 3}, 448),
@@ -264,6 +265,15 @@ def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path
 def test_a_run_that_began_without_tracking_goes_on_without_it(stored, side, tmp_path):
     settings = {"model": "isomer_efficientnet_lite0", "passes": 1, "detail": 256, "appearance": 256} | stored
     assert resume_options(VideoOptions(), settings, tmp_path, BATCH_MANIFEST).preset_values.tracking == side
+
+
+@pytest.mark.parametrize("quality", ["fast", "default", "best"])
+def test_a_commercial_run_resumes_with_its_settings_also_if_an_earlier_version_began_it(quality, tmp_path):
+    options = BatchOptions(quality=quality, commercial=True)
+    settings = options.output_settings()
+    assert resume_options(options, settings, tmp_path, BATCH_MANIFEST).output_settings() == settings
+    earlier = {key: value for key, value in settings.items() if key != "tracking"} | {"detail": 0, "passes": 1}
+    assert resume_options(options, earlier, tmp_path, BATCH_MANIFEST).output_settings() == earlier | {"tracking": 448}
 
 
 @pytest.mark.parametrize("length", [6, 40])

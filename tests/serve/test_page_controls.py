@@ -265,7 +265,7 @@ def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: 
         assert browser.find_element("id", "reason").text.startswith("quality best")
 
 
-def test_commercial_use_is_chosen_before_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
+def test_the_page_asks_once_about_paid_work_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
     with Server(tmp_path / "jobs", stand_ins.segment_with_names) as server:
         browser.get(server.address)
         until(browser, "document.querySelector('[name=quality]')")
@@ -278,6 +278,8 @@ def test_commercial_use_is_chosen_before_and_objects_have_names(browser: Any, cl
         assert until(browser, "document.querySelector('#objects-found button')?.textContent") == "Kite 1"
         assert read_job(browser)["warning"] == "names=False commercial=True"
         assert browser.find_element("id", "use").text == "Made with weights that allow commercial use."
+        browser.get(server.address)
+        until(browser, "document.getElementById('commercial').checked")
 
 
 def test_controls_start_with_the_options_of_the_server(browser: Any, clip: Path, tmp_path: Path) -> None:

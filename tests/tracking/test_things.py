@@ -3,31 +3,17 @@
 import numpy as np
 import onnx
 import pytest
-from color_sam import ColorSam
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
 from isomer.flow.shot import Shot
-from isomer.flow.warp import resize_map
-from isomer.masks import iou
 from isomer.networks.detector import Detection, Detector
-from isomer.networks.dinov2 import Dinov2
 from isomer.object_names import CATEGORY_IDS
 from isomer.object_selector import ObjectName, parse_selector
 from isomer.recipes.detr import build_detr
-from isomer.tracking.geometry import box_around, draw_box
+from isomer.tracking.geometry import box_around
 from isomer.tracking.sources import detect_in_frame, is_named_again
 from isomer.tracking.things import Sighting, Thing, link_sightings
-from isomer.tracking.tracker import Tracker
 from isomer.weights import NETWORKS
-
-
-def red_is_salient(image):
-    return (np.abs(image - np.array(RED)).max(2) < 45).astype(np.float32)
-
-
-def find_things(images, detect=lambda image: []):
-    tracker = Tracker(ColorSam(), Shot(lambda positions: [images[n] for n in positions], range(len(images))))
-    return link_sightings([detect_in_frame(tracker, 0, detect, red_is_salient)])
 
 
 def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
@@ -41,38 +27,11 @@ def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
     assert tracks == [right, left]
 
 
-def test_an_animal_at_rest_comes_before_an_unknown_thing_beside_it():
-    frames, _ = zip(*render_boxes([MovingBox(RED, (70, 60), lambda n: (110, 60))], 2), strict=True)
-    things = find_things([frame.image for frame in frames], lambda _: [Detection((0.6, 0.3, 0.2, 0.3), {"cow": 0.9})])
-    assert [thing.name for thing in things] == ["cow", ""]
-
-
-def test_what_is_not_salient_is_no_thing_even_if_it_moves():
-    frames, _ = zip(*render_boxes([MovingBox(BLUE, (70, 60), lambda n: (100 + 3 * n, 60))], 3), strict=True)
-    assert not find_things([frame.image for frame in frames])
-
-
-def test_a_car_is_salient_and_the_land_around_it_is_not(scene):
-    image, mask = scene.render(0)
-    salience = resize_map(Dinov2().measure_salience(image), *mask.shape)
-    assert salience[mask > 0].mean() > 0.6
-    assert salience[mask == 0].mean() < 0.25
-
-
-def test_an_unknown_thing_at_rest_in_the_middle_is_found_and_not_the_floor_below_it():
-    boxes = [MovingBox(BLUE, (320, 80), lambda n: (0, 112)), MovingBox(RED, (90, 60), lambda n: (110, 45))]
-    frames, truth = zip(*render_boxes(boxes, 2), strict=True)
-    (thing,) = find_things([frame.image for frame in frames])
-    assert iou(draw_box(thing.sightings[0].detection.box, truth[0].shape), truth[0] == 2) > 0.9
-
-
-@pytest.mark.parametrize(("score", "names"), [(0.6, {"suitcase", ""}), (0.99, {"suitcase"})])
-def test_a_salient_thing_is_unknown_unless_the_detector_is_sure_of_it(score, names):
-    frames, truth = zip(*render_boxes([MovingBox(RED, (120, 90), lambda n: (100, 50))], 2), strict=True)
-    things = find_things(
-        [f.image for f in frames], lambda _: [Detection(box_around(truth[0] > 0), {"suitcase": score})]
-    )
-    assert {thing.name for thing in things} == names
+def test_a_thing_that_moves_comes_before_a_larger_one_at_rest():
+    frames, truths = zip(*render_boxes([MovingBox(BLUE, (60, 50), lambda n: (60 + 4 * n, 60))], 3), strict=True)
+    found = [Detection((0.5, 0.2, 0.3, 0.5), {"bench": 0.99}), Detection(box_around(truths[0] > 0), {"car": 0.99})]
+    shot = Shot(lambda positions: [frames[n].image for n in positions], range(3))
+    assert [thing.name for thing in link_sightings([detect_in_frame(shot, 0, lambda _: found)])] == ["car", "bench"]
 
 
 @pytest.mark.parametrize("second_name", ["person", "bird"])

@@ -8,10 +8,12 @@ import pytest
 from numpy.typing import NDArray
 
 from isomer.datasets.label_table import read_label_table
+from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.media.images.files import write_image
+from isomer.networks.dinov2 import Dinov2
 from isomer.recipes import label_clips
-from isomer.recipes.label_clips import Detection, Label, find_things, select_main_things
+from isomer.recipes.label_clips import Detection, Label, find_things, measure_salience, select_main_things
 from isomer.synthetic.cutout_images import CutoutFolder
 
 
@@ -35,6 +37,13 @@ def test_the_kind_selects_among_the_things() -> None:
     scene = [detect("couch", 0, 20, 100, 100), detect("person", 10, 10, 60, 90), detect("cat", 62, 50, 80, 70)]
     assert select("animal", scene) == select("thing", scene) == ["cat"]
     assert select("near", scene) == ["person"]
+
+
+def test_a_car_is_salient_and_the_land_around_it_is_not(scene) -> None:
+    image, mask = scene.render(0)
+    salience = resize_map(measure_salience(Dinov2(), image), *mask.shape)
+    assert salience[mask > 0].mean() > 0.6
+    assert salience[mask == 0].mean() < 0.25
 
 
 def test_a_salient_thing_replaces_a_detection_elsewhere() -> None:

@@ -268,6 +268,12 @@ def print_next_step(arguments: argparse.Namespace, text: str, *command: object) 
         logging.getLogger("isomer").info(line)
 
 
+def mention_terms(arguments: argparse.Namespace, options: VideoOptions) -> None:
+    """Say that a run uses non-commercial weights, if it does."""
+    if options.is_restricted:
+        print_next_step(arguments, "these weights are for non-commercial use; for paid work, add --commercial")
+
+
 def add_config_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the config file of a training and the values that override it: CONFIG and KEY=VALUE."""
     parser.add_argument("config", type=Path, metavar="CONFIG", help="config file of a training")

@@ -10,7 +10,15 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from isomer.cli._arguments import add_json_argument, add_options, help_group, parse_options, print_result, spell_options
+from isomer.cli._arguments import (
+    add_json_argument,
+    add_options,
+    help_group,
+    mention_terms,
+    parse_options,
+    print_result,
+    spell_options,
+)
 
 if TYPE_CHECKING:
     from isomer.batch import VideoRecord
@@ -43,7 +51,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.batch import BatchOptions, Resources, VideoState, segment_batch
     from isomer.progress import Progress
 
-    bar = None
+    options, bar = parse_options(BatchOptions, arguments), None
     with ExitStack() as stack:
 
         def start(videos: int) -> None:
@@ -60,7 +68,7 @@ def run(arguments: argparse.Namespace) -> int:
         summary = segment_batch(
             arguments.inputs,
             arguments.out,
-            parse_options(BatchOptions, arguments),
+            options,
             parse_options(Resources, arguments),
             retry_failed=arguments.retry_failed,
             started=start,
@@ -72,4 +80,5 @@ def run(arguments: argparse.Namespace) -> int:
         f"{summary.failed} failed; see {arguments.out / summary.manifest.name}",
         **vars(summary),
     )
+    mention_terms(arguments, options)
     return 1 if summary.failed else 0

@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from isomer.cli._arguments import Bounded, add_options, help_group, parse_options, print_result
+from isomer.cli._arguments import Bounded, add_options, help_group, mention_terms, parse_options, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.errors import InputError
 from isomer.options import SegmenterOptions, VideoOptions
@@ -50,7 +50,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
-    without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop", "commercial")
+    without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop")
     texts = {"objects": "track objects separately, each with its own ID"}
     add_options(parser, VideoOptions, without=without, defaults={"quality": "fast"}, texts=texts)
 
@@ -80,7 +80,8 @@ def run(arguments: argparse.Namespace) -> int:
         outputs = open_outputs(zip(formats, paths, strict=False), source, RenderOptions.from_options(options, source))
         writers = stack.enter_context(outputs) if paths else []
         page = stack.enter_context(closing(_open_page(arguments, port, options, source))) if arguments.show else None
-        segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"tracking": 0})
+        segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"tracking": 0}, commercial=options.commercial)
+        mention_terms(arguments, options)
         segmenter.warm_up(*source.size)
         results = segmenter.live(source, options.threshold if options.objects else None)
         stack.enter_context(closing(results))

@@ -1,13 +1,13 @@
 """List the models and licenses, print a model card, or download the detector.
 
-`isomer models download` fetches the detector of names, --commercial and --quality best, for work without a network.
+`isomer models download` fetches the detector of names and of --quality best, for work without a network.
 """
 
 from __future__ import annotations
 
 import argparse
 
-from isomer.options import QualityPreset
+from isomer.options import FREE_MODEL, QualityPreset
 from isomer.weights import NETWORKS
 
 
@@ -32,9 +32,10 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.name:
         print(model_card(arguments.name), end="")
         return 0
+    roles = {QualityPreset.model: ", the default", FREE_MODEL: ", that of --commercial"}
     for name in list_models():
         weights = "weights come with the package" if has_weights(name) else "give it weights of your own"
-        print(f"{name:26} {weights}{', the default' if name == QualityPreset.model else ''}")
+        print(f"{name:26} {weights}{roles.get(name, '')}")
     print(f"\n{'weights':26} {'purpose':24} {'commercial use':15} license")
     for spec in NETWORKS.values():
         is_allowed = "yes" if spec.license.allows_commercial_use else "no"

@@ -9,7 +9,14 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import add_json_argument, add_options, parse_options, print_next_step, print_result
+from isomer.cli._arguments import (
+    add_json_argument,
+    add_options,
+    mention_terms,
+    parse_options,
+    print_next_step,
+    print_result,
+)
 from isomer.errors import printable
 from isomer.formats import PREDICTIONS
 from isomer.option_group import get_options
@@ -40,6 +47,7 @@ def run(arguments: argparse.Namespace) -> int:
     earlier = read_settings(arguments.out)
     if earlier:
         options = resume_options(options, earlier, arguments.out / SETTINGS, PREDICTIONS, ["weights"])
+    # With `commercial`, 0.4.0 had no main network, and its folders have to resume.
     weights = None if options.commercial else find_checkpoint(str(options.preset_values.model))
     settings = output_settings(options, SegmenterOptions, ("ahead", "quality"))  # which do not change the maps
     choice = {
@@ -64,5 +72,6 @@ def run(arguments: argparse.Namespace) -> int:
             print(printable(f"{sequence.name}: {sequence.frames} maps {state} in {sequence.folder}"), flush=True)
     frames = sum(summary["frames"] for summary in sequences)
     print_result(arguments, f"{frames} maps of {len(sequences)} sequences in {arguments.out}", sequences=sequences)
+    mention_terms(arguments, options)
     print_next_step(arguments, "to score them", "isomer", "evaluate", "zvos", arguments.out, "ANNOTATIONS")
     return 0

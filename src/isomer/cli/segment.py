@@ -17,6 +17,7 @@ from isomer.cli._arguments import (
     add_json_argument,
     add_options,
     help_group,
+    mention_terms,
     parse_options,
     print_next_step,
     print_result,
@@ -103,8 +104,11 @@ def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> Non
 
     if is_project(arguments.input):
         print_next_step(arguments, "parts missing? click them", "isomer", "correct", arguments.input, "--add", "X,Y@T")
-    elif not (arguments.at or options.uses_detector):
+        return
+    mention_terms(arguments, options)
+    if not (arguments.at or options.uses_detector):
         if options.quality != "best" and options.passes is None:
             print_next_step(arguments, "parts missing? add --quality best, which takes several times as long")
         if not (options.needs_tracking or is_input_pipe(arguments.input)):
-            print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)
+            terms = ["--commercial"] if options.commercial else []
+            print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input, *terms)

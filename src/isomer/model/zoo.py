@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from isomer.errors import InputError, require, suggestion
 from isomer.model import weights
-from isomer.model.card import WEIGHTS_LICENSE, read_card
+from isomer.model.card import read_card
 from isomer.model.config import FusionName, IsomerConfig
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
@@ -88,7 +88,7 @@ def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: Fusi
 
     model = load_checkpoint(path)
     if path.parent == BUNDLED_WEIGHTS:
-        model.metadata |= {"license": WEIGHTS_LICENSE, "init": path.stem}
+        model.metadata |= {"license": NETWORKS[path.stem].license.name, "init": path.stem}
     if fusion is not None and model.config.fusion != fusion:
         raise InputError(
             f"{name}: its weights have the fusion '{model.config.fusion}', not '{fusion}'; "

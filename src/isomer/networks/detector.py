@@ -5,6 +5,7 @@ The weights are downloaded at the first use, see `weights/detr.md`.
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable
 from functools import cache
 from typing import NamedTuple
@@ -13,6 +14,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.errors import InputError
 from isomer.media.images.resize import network_size
 from isomer.object_names import CATEGORY_IDS
 from isomer.runtime import Runtime
@@ -22,6 +24,8 @@ from isomer.weights import NETWORKS
 _STRIDE = 32
 _MEAN, _DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)
 _MIN_SCORE = 0.5
+
+_log = logging.getLogger(__name__)
 
 
 class Detection(NamedTuple):
@@ -83,3 +87,12 @@ def _embed_places(rows: int, columns: int) -> NDArray[np.float32]:
 
 load_detector = cache(Detector)
 """Return the network for a runtime; it is loaded once."""
+
+
+def try_detector(runtime: Runtime, user: str) -> Detect | None:
+    """Return the network for a user that can do without it; None, with a note, if it cannot be downloaded."""
+    try:
+        return load_detector(runtime)
+    except InputError as error:
+        _log.info("%s goes on without the detector: %s", user, error)
+        return None

@@ -1,16 +1,13 @@
-"""Runs DINOv2 (Oquab et al., 2024): features of the patches of an image, and which of them show an object.
+"""Runs DINOv2 (Oquab et al., 2024): features of the patches of an image.
 
 The weights are in the package, see `weights/dinov2.md`.
 """
 
 from __future__ import annotations
 
-from functools import cache
-
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Probability, to_probability
 from isomer.media.images.resize import network_size, resize_image
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
@@ -34,14 +31,3 @@ class Dinov2:
     def __call__(self, image: NDArray[np.uint8], size: int = NETWORKS["dinov2"].size) -> NDArray[np.float32]:
         """Return the features of an RGB image, uint8 [H, W, 3], as [h, w, 768]."""
         return np.asarray(self._run({"image": create_input(image, size)})[0][0], np.float32)
-
-    def measure_salience(self, image: NDArray[np.uint8]) -> Probability:
-        """Return the probability that each patch shows an object in the foreground, of whatever kind, [h, w]."""
-        path = NETWORKS["dinov2"].locate(".npy")
-        assert path
-        weights = np.load(path)
-        return to_probability(self(image) @ weights[:-1] + weights[-1])
-
-
-load_dinov2 = cache(Dinov2)
-"""Return the network for a runtime; it is loaded once."""

@@ -39,7 +39,8 @@ class DetailRefiner:
     def __init__(self, size: int, runtime: Runtime = Runtime()) -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
         threads = max(usable_cores() // 2, 1)  # the other stages need the rest
-        self._network = load_network("detail", runtime, threads=threads) if size else None
+        name = "free_detail" if runtime.commercial else "detail"
+        self._network = load_network(name, runtime, threads=threads) if size else None
 
     @property
     def is_on(self) -> bool:

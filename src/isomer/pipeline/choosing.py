@@ -8,8 +8,6 @@ from functools import partial
 from isomer.flow.shot import Shot
 from isomer.media import Frame
 from isomer.networks.detector import load_detector
-from isomer.networks.dinov2 import load_dinov2
-from isomer.networks.sam2 import load_sam2
 from isomer.object_names import find_name
 from isomer.object_selector import list_names
 from isomer.options import VideoOptions
@@ -19,7 +17,6 @@ from isomer.tracking.rules import RULES, TRACKING
 from isomer.tracking.shots import list_shots, read_images
 from isomer.tracking.sources import detect_in_frame, is_named_again, sample_positions
 from isomer.tracking.things import Thing, link_sightings
-from isomer.tracking.tracker import Tracker
 
 _SAMPLING = {"fast": (TRACKING.look_ahead, 1)}  # from further away, the tracker could not trace a thing back
 _USUAL_SAMPLING = 40, 3
@@ -40,19 +37,17 @@ def choose_things(
     Raises:
         InputError: The detector cannot be downloaded, or finds nothing of a name to keep.
     """
-    runtime, (times, shots) = Runtime.from_options(options), list_shots(frames)
-    detect = load_detector(runtime)
-    salience = None if wish.has_proposer else load_dinov2(runtime).measure_salience
+    detect, (times, shots) = load_detector(Runtime.from_options(options)), list_shots(frames)
 
     def find_things(positions: range) -> list[Thing]:
-        tracker, sightings = Tracker(load_sam2(runtime), Shot(partial(read_images, frames, times), positions)), []
+        shot, sightings = Shot(partial(read_images, frames, times), positions), []
         for position in sample_positions(positions, *_SAMPLING.get(options.quality, _USUAL_SAMPLING)):
-            sightings.append(detect_in_frame(tracker, position, detect, salience))
+            sightings.append(detect_in_frame(shot, position, detect))
             on_progress(position)
         things = link_sightings(sightings)
         for thing in things:
             if thing.name in wish.keep | wish.drop and RULES.certainty <= thing.confidence < RULES.proof:
-                thing.is_doubted = not is_named_again(thing, tracker.shot, detect)
+                thing.is_doubted = not is_named_again(thing, shot, detect)
         return things
 
     return [choice for choices in choose(list(map(find_things, shots)), wish) for choice in choices]
@@ -63,6 +58,6 @@ def read_wish(options: VideoOptions, only_selected: bool) -> Wish:
     keeps_only_names = bool(options.keep) and all(find_name(str(text)) for text in options.keep)
     shows_ids = options.objects or options.names or not all(find_name(str(text)) for text in options.drop)
     needs_main = not (only_selected and keeps_only_names and not shows_ids)
-    needs_bystanders = needs_main and (options.needs_tracking or not only_selected)
+    needs_bystanders = needs_main and options.uses_detector and (options.needs_tracking or not only_selected)
     keep, drop = (frozenset(list_names(selectors)) for selectors in (options.keep, options.drop))
-    return Wish(keep, drop, needs_main, needs_bystanders, has_proposer=not options.commercial)
+    return Wish(keep, drop, needs_main, needs_bystanders)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import nullcontext
+from dataclasses import replace
 from pathlib import Path
 
 from isomer.errors import InputError
@@ -53,7 +54,7 @@ def find_objects(
     source = open_frames(video, options.max_pixels, fps=options.fps)
     frames = select_frames(source, options.stride, options.start, options.end)
     lock = nullcontext() if out is None else lock_project(Path(out))
-    with lock, create_results(frames, options, progress) as results:
+    with lock, create_results(frames, replace(options, objects=True), progress) as results:
         if sheet is not None:
             write_image(sheet, contact_sheet(results.objects, frames))
         if out is not None:

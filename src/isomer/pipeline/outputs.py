@@ -52,7 +52,7 @@ def segment_frames(
         ArgumentError: `keep`, `drop` or `at` names an object that does not exist.
     """
     stream = stream or load_stream(options)
-    if at or options.needs_results:
+    if at or options.needs_tracking:
         with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
             yield from read_results(frames, results, select_at_points(frames, results, options, at, progress), progress)
         return

@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from isomer.errors import ArgumentError, InputError
+from isomer.errors import InputError
 from isomer.flow import FlowEstimator
 from isomer.flow.backward import add_backward_flow
 from isomer.masks import Probability
@@ -25,7 +25,6 @@ from isomer.segment.fork_guard import check_process
 from isomer.segment.frames import CheckedFrames, open_capture
 from isomer.segment.key_frames import FrameMaps, Prediction
 from isomer.segment.network_input import NetworkInput
-from isomer.segment.stream import Stream
 from isomer.spool import probability_from_uint8
 
 if TYPE_CHECKING:
@@ -47,7 +46,7 @@ class Segmenter:
         keep: Objects to keep in place of the main one: names such as `"dog"`, IDs, points or rules.
         drop: Objects to leave out; values as for `keep`.
         names: Whether frames get the `labels` and `names` of their objects; it downloads a detector once.
-        commercial: Whether to use only weights that allow paid work; it downloads the detector too.
+        commercial: Whether to use only weights that allow paid work.
 
     Raises:
         InputError: The model or the device does not exist, an option is invalid, or this process is a fork of one with
@@ -95,7 +94,7 @@ class Segmenter:
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
                 an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and several
-                times for `at`, `keep`, `drop`, `names` and `commercial`.
+                times for `at`, `keep`, `drop` and `names`.
             object_threshold: Minimum probability of an object, in (0, 1), to track objects and set `labels`; None to
                 track none.
             at: Point on the object to segment instead of the main one, as (x, y, index of the frame). Whole numbers
@@ -107,8 +106,8 @@ class Segmenter:
         """
         options = self._options
         _check_threshold(object_threshold)
-        if not (at or options.needs_results):
-            return self._get_stream().segment(frames, object_threshold)
+        if not (at or options.needs_tracking):
+            return self._stream.segment(frames, object_threshold)
         if object_threshold is not None:
             options = replace(options, objects=True, threshold=object_threshold)
         if at:
@@ -124,13 +123,13 @@ class Segmenter:
         _check_threshold(object_threshold)
         if self._options.needs_tracking:
             raise InputError("Segmenter.live: keep, drop and names need the whole video; leave them out")
-        return self._get_stream().follow(frames, object_threshold)
+        return self._stream.follow(frames, object_threshold)
 
     def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
         """Yield the probability maps of all objects before they are resized, and the flow to the frame before."""
         if self._options.uses_detector:
             return self._read_maps(self._check(frames), flow)
-        return _convert(FrameMaps.to_prediction, self._get_stream().predict_maps(frames, flow=flow))
+        return _convert(FrameMaps.to_prediction, self._stream.predict_maps(frames, flow=flow))
 
     def predict(self, frames: Frames) -> Generator[tuple[Frame, Probability], None, None]:
         """Yield (frame, probability map); deprecated, a call of the segmenter returns both."""
@@ -139,16 +138,11 @@ class Segmenter:
 
     def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
         """Yield the network input of each key frame, without running the network."""
-        return self._get_stream().network_inputs(frames)
+        return self._stream.network_inputs(frames)
 
     def warm_up(self, width: int, height: int) -> None:
         """Run the networks once for frames of this size, so that the first frame does not wait for them to compile."""
         self._stream.warm_up(width, height)
-
-    def _get_stream(self) -> Stream:
-        if self._options.commercial:
-            raise ArgumentError("commercial", "", "needs the whole video; call the segmenter with a list of frames")
-        return self._stream
 
     def _check(self, frames: Frames) -> CheckedFrames:
         check_process()

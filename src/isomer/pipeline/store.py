@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Callable, Iterable
 from contextlib import closing
 from dataclasses import replace
 
 import numpy as np
 
-from isomer.errors import ArgumentWarning
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
 from isomer.media import Frame
-from isomer.networks.detector import load_detector
+from isomer.networks.detector import load_detector, try_detector
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.objects.video_tracker import VideoTracker
-from isomer.options import SegmenterOptions, VideoOptions, parse_crop
+from isomer.options import VideoOptions, parse_crop
 from isomer.pipeline.choosing import choose_things, read_wish
 from isomer.progress import Progress
 from isomer.results import Results
@@ -29,7 +27,6 @@ from isomer.spool import Spool, probability_from_uint8
 from isomer.tracking.named import Search
 from isomer.tracking.session import Session
 
-_STREAM_OPTIONS = ("model", "size", "flow", "max_step", "views", "passes", "batch")
 _SEEKING = 0.2  # fraction of the time that the detector takes, roughly
 
 
@@ -86,12 +83,11 @@ def fill_results(
         searched = max(searched, position)
         on_progress(len(results) + _SEEKING * max(searched - len(results), 0))
 
-    if options.uses_detector:
-        _warn_unused(options)
+    if options.uses_detector or (options.may_name and try_detector(Runtime.from_options(options), "naming")):
         window = None if options.crop is None else parse_crop(str(options.crop))
         wish = read_wish(options, only_selected)
         choices = choose_things(CheckedFrames(frames, window), options, wish, report)
-        search = Search(choices, has_votes=wish.needs_main and wish.has_proposer)
+        search = Search(choices, has_votes=wish.needs_main)
 
     def store(maps: FrameMaps) -> FrameMaps:
         results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
@@ -117,13 +113,6 @@ def _store_tracked_objects(stream: Iterable[FrameMaps], results: Results) -> Non
             names |= maps.names
         objects = [replace(obj, name=names.get(obj.id)) for obj in objects_in(labels, results.frame_times)]
         results.set_objects(VideoObjects(objects, results.frame_times, labels), cuts)
-
-
-def _warn_unused(options: VideoOptions) -> None:
-    defaults = VideoOptions(quality=options.quality, commercial=True).as_dict(SegmenterOptions)
-    for name, value in options.as_dict(SegmenterOptions).items():
-        if options.commercial and name in _STREAM_OPTIONS and value != defaults[name]:
-            warnings.warn(ArgumentWarning(name, "has no effect, because the detector finds the objects"), stacklevel=3)
 
 
 def open_session(frames: Iterable[Frame], results: Results, options: VideoOptions) -> Session:

@@ -132,7 +132,7 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             opened = stack.enter_context(open_project(video, options, image16=image16, progress=progress))
             frames, results, options = opened.frames, opened.results, opened.project.completed(options)
         else:
-            stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_results))
+            stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_tracking))
             source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
             frames = select_frames(source, stride, start, end)

@@ -27,7 +27,7 @@ import numpy as np
 from isomer.datasets.label_table import LabelRow, read_label_table, write_label_table
 from isomer.datasets.masks import read_image_mask
 from isomer.errors import InputError
-from isomer.masks import Mask, iou
+from isomer.masks import Mask, Probability, iou, to_probability
 from isomer.media import open_frames
 from isomer.media.images.files import read_image, write_image
 from isomer.media.images.resize import resize_image
@@ -39,6 +39,7 @@ from isomer.synthetic.scene import Image
 from isomer.tracking.close_up import Candidate, CloseUp, place_window
 from isomer.tracking.geometry import box_around, coverage, draw_box
 from isomer.tracking.things import ANIMALS, VEHICLES
+from isomer.weights import NETWORKS
 
 _CLASSES = {"near": {"person"}, "person": {"person"}, "animal": ANIMALS, "vehicle": VEHICLES}
 _FURNITURE = {"dining table", "bed", "couch", "chair", "bench", "sink", "tv"}
@@ -137,6 +138,14 @@ def judge(things: Sequence[Detection], outlines: Sequence[Candidate], salient: M
     return "not salient" if things[0].name == _UNKNOWN and iou(mask, salient) < 0.55 else _KEPT
 
 
+def measure_salience(dinov2: Dinov2, image: Image) -> Probability:
+    """Return the probability that each patch shows an object in the foreground, of whatever kind, [h, w]."""
+    path = NETWORKS["dinov2"].locate(".npy")
+    assert path
+    weights = np.load(path)
+    return to_probability(dinov2(image) @ weights[:-1] + weights[-1])
+
+
 class Labeller:
     """The networks that label."""
 
@@ -152,7 +161,7 @@ class Labeller:
         size = min(_SIZES, key=lambda size: abs(np.log(size[0] * shape[0] / (size[1] * shape[1]))))
         overview, salient = resize_image(image, size), np.zeros(shape, bool)
         if kind not in _CLASSES:
-            salient = cv2.resize(self._dinov2.measure_salience(overview), shape[::-1]) > 0.5
+            salient = cv2.resize(measure_salience(self._dinov2, overview), shape[::-1]) > 0.5
         detections = [Detection(each.name, each.score, draw_box(each.box, shape)) for each in self._detect(overview)]
         if not (things := find_things(kind, detections, salient)):
             return Label({}, verdict="nothing found")

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from isomer.errors import ArgumentError, how_to_install, require
 from isomer.model.weights import find_int8_graph
 from isomer.option_group import get_options
-from isomer.options import SegmenterOptions
+from isomer.options import FREE_MODEL, SegmenterOptions
 from isomer.runtime.backend import Backend
 from isomer.runtime.devices import (
     ONNX_DEVICES,
@@ -80,6 +80,10 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
         choices = " or ".join(["cpu", *devices])
         problem = f"not available in {runtime.backend} here; use {choices}, or another backend"
         raise ArgumentError("device", runtime.device, problem)
+    if model == FREE_MODEL:
+        from isomer.runtime.shared_dinov2 import SharedDinov2Backend
+
+        return SharedDinov2Backend(runtime, threads)
     on_cpu = _open(model, runtime.on_cpu(), workers, threads)
     return on_cpu if target.device == "cpu" else _DeviceBackend(model, target, on_cpu)
 

@@ -21,9 +21,12 @@ class Uint8Network(nn.Module):
         self.register_buffer("scale", 1 / (255 * std), persistent=False)
         self.register_buffer("shift", -mean / std, persistent=False)
 
-    def forward(self, frames: Tensor, flows: Tensor) -> Tensor:
-        """Return probabilities, float32 [B, H, W], for RGB frames and flow images, uint8 [B, H, W, 3]."""
-        logits: Tensor = self.network(self._normalize(frames), self._normalize(flows))
+    def forward(self, frames: Tensor, flows: Tensor, features: Tensor | None = None) -> Tensor:
+        """Return probabilities, float32 [B, H, W], for RGB frames and flow images, uint8 [B, H, W, 3].
+
+        For `features`, see `Isomer.forward`.
+        """
+        logits: Tensor = self.network(self._normalize(frames), self._normalize(flows), features)
         return logits.float().sigmoid()[:, 0]
 
     def _normalize(self, images: Tensor) -> Tensor:

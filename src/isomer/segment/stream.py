@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import math
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Executor
@@ -13,9 +12,7 @@ from operator import itemgetter
 from typing import TYPE_CHECKING
 
 import numpy as np
-from numpy.typing import NDArray
 
-from isomer.errors import InputError
 from isomer.flow import ANCHOR_INTERVAL, Flow, create_flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import KeyFrameMatcher
@@ -23,7 +20,7 @@ from isomer.masks import Probability
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
-from isomer.networks.detector import Detect, load_detector
+from isomer.networks.detector import try_detector
 from isomer.networks.sam2 import Sam2, load_sam2
 from isomer.objects.detail import DetailRefiner
 from isomer.objects.tracker import track_stream
@@ -57,18 +54,6 @@ from isomer.tracking.rules import TRACKING
 if TYPE_CHECKING:
     from isomer.segment.frames import Frames
 
-_log = logging.getLogger(__name__)
-
-
-class _NoNetwork(Backend):
-    """Takes the place of the main network where its license rules it out; it finds nothing."""
-
-    stride, workers = 32, 1
-
-    def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
-        """See `Backend`."""
-        return lambda: np.zeros(frames.shape[:3], np.float32)
-
 
 class Stream:
     """Gives the frames of a video their maps and edges, one after the other, in memory that does not grow.
@@ -85,9 +70,7 @@ class Stream:
         preset = options.preset_values
         runtime = Runtime.from_options(options)
         self._backend: Backend
-        if runtime.commercial:
-            self._backend = _NoNetwork()
-        elif isinstance(backend, str):
+        if isinstance(backend, str):
             # Beside other networks it leaves them cores: threads that wait for a busy one waste their own.
             threads = max(usable_cores() // 2, 1) if preset.detail or preset.appearance else None
             self._backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
@@ -103,8 +86,9 @@ class Stream:
         self._refiner = DetailRefiner(preset.detail, runtime)
         self._sam = load_sam2(runtime) if preset.tracking else None
         is_best = preset.tracking > 0 and options.quality == "best"
-        self._detect = _try_detector(runtime) if is_best else None
+        self._detect = try_detector(runtime, "quality best") if is_best else None
         self._tracked_detail = TrackedDetail(self._refiner, TRACKING.key_detail if is_best else 0)
+        self._memories = TRACKING.best_memories if is_best else 1
         self._preset, self._max_step = preset, options.max_step
         self._window = None if options.crop is None else parse_crop(str(options.crop))
         self._refine_edges = {
@@ -269,7 +253,15 @@ class Stream:
         search = search._replace(detect=self._detect)
         frames, detail = timed_items("cuts", iter(frames)), self._tracked_detail
         maps = track_frames(
-            frames, propose, sam, detail, self._preset, has_objects=bystanders, first_position=start, search=search
+            frames,
+            propose,
+            sam,
+            detail,
+            self._preset,
+            has_objects=bystanders,
+            first_position=start,
+            search=search,
+            memories=self._memories,
         )
         return timed_items("tracking", maps)
 
@@ -300,12 +292,3 @@ class Stream:
 
         maps = starmap(update, self._runner.run(key_frames))
         return smooth(maps, self._preset.smoothing) if self._preset.smoothing else maps
-
-
-def _try_detector(runtime: Runtime) -> Detect | None:
-    """Return the detector of the quality `best`, or None if it cannot be had: that quality works offline too."""
-    try:
-        return load_detector(runtime)
-    except InputError as error:
-        _log.info("quality best goes on without the detector, which improves first outlines: %s", error)
-        return None

@@ -220,7 +220,7 @@ class JobQueue:
                 job,
                 self._task,
                 self.store.path(job),
-                replace(job.complete(self.options), names=job.names),
+                replace(job.complete(self.options), names=job.names, objects=job.commercial or self.options.objects),
                 self.limits,
                 seconds=self.limits.job_seconds,
                 report=lambda done, total, progress=0.0: self.store.advance(job, done, total, progress, rate(done)),

@@ -86,7 +86,7 @@ class Job:
         progress: Done fraction of the segmentation, which may read the video several times; it only rises.
         settings: Any JSON object that a client has stored.
         names: Whether the detector finds and names the objects.
-        commercial: Whether it does so too, and only weights that allow commercial use are loaded.
+        commercial: Whether only weights that allow commercial use are loaded.
     """
 
     id: str = field(default_factory=lambda: secrets.token_urlsafe(16))

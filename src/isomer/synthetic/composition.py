@@ -322,7 +322,7 @@ class _Builder:
         self.sprites.append(Sprite(image, alpha.astype(np.uint8), sprite.foot, sprite.owner, is_solid=False))
 
     def add_foreground(self, lead: int) -> None:
-        """Sometimes add something large at the lower border, before a person or an animal: a cushion, a cart, a desk."""
+        """Sometimes add something large at the lower border, before a person or an animal, such as a cushion."""
         rng, (width, height) = self.rng, self.size
         if self.kinds[lead] not in ("person", "animal") or rng.random() > _FOREGROUND:
             return

@@ -1,4 +1,4 @@
-"""The choice: which things of a video are the main ones, and which others a user's wish needs. It reads no pixels."""
+"""The choice of the detector's things that a user's wish needs. It reads no pixels."""
 
 from __future__ import annotations
 
@@ -7,12 +7,10 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
-import numpy as np
-
 from isomer.errors import ArgumentError, ArgumentWarning
 from isomer.tracking.geometry import overlap
 from isomer.tracking.rules import RULES
-from isomer.tracking.things import FURNITURE, LIVING, RIDDEN, Thing, is_ridden, kind_of
+from isomer.tracking.things import LIVING, Thing, kind_of
 
 _MAX_THINGS = 12  # bystanders of a shot, and things of a name in it; each adds to the time of tracking
 
@@ -25,14 +23,12 @@ class Wish(NamedTuple):
         drop: Names of the things to leave out.
         needs_main: Whether outputs show the main things.
         needs_bystanders: Whether they may show others that have no name in `keep`.
-        has_proposer: Whether a network will vote on which things are the main ones.
     """
 
     keep: frozenset[str] = frozenset()
     drop: frozenset[str] = frozenset()
     needs_main: bool = True
     needs_bystanders: bool = False
-    has_proposer: bool = True
 
 
 class Role(Enum):
@@ -65,7 +61,7 @@ def choose(shots: Sequence[Sequence[Thing]], wish: Wish) -> list[list[Choice]]:
     Raises:
         ArgumentError: No shot has a thing of a name to keep.
     """
-    known = list(dict.fromkeys(thing.name for things in shots for thing in things if thing.name))
+    known = list(dict.fromkeys(thing.name for things in shots for thing in things))
     if missing := sorted(wish.keep - set(known)):
         remedy = f"use {', '.join(known[:5])} or a point" if known else "use a point"
         raise ArgumentError("keep", missing[0], f"no {missing[0]} found; {remedy}")
@@ -74,72 +70,17 @@ def choose(shots: Sequence[Sequence[Thing]], wish: Wish) -> list[list[Choice]]:
 
 
 def _choose_in_shot(things: Sequence[Thing], named: Sequence[Thing], wish: Wish) -> list[Choice]:
-    main = select_main(things) if wish.needs_main and not wish.has_proposer else []
-    wanted = [*named, *(_select_notable(things, main) if wish.needs_bystanders else [])]
+    wanted = [*named, *(_select_notable(things) if wish.needs_bystanders else [])]
     dropped = (thing for thing in things if thing.is_certain and thing.name in wish.drop)
-    wanted += [thing for thing in dropped if any(_is_part(thing, whole) for whole in (*main, *wanted))]
-    roles = dict.fromkeys(wanted, Role.WANTED if wish.needs_main else Role.MAIN) | dict.fromkeys(main, Role.MAIN)
+    wanted += [thing for thing in dropped if any(_is_part(thing, whole) for whole in wanted)]
+    roles = dict.fromkeys(wanted, Role.WANTED if wish.needs_main else Role.MAIN)
     known = (thing for thing in things if thing in roles or thing.is_certain)
     return [Choice(thing, roles.get(thing, Role.OTHER), *_find_rivals(thing, things)) for thing in known]
 
 
-def select_main(things: Sequence[Thing]) -> list[Thing]:
-    """Return the most important thing, its peers, and what these ride or show."""
-    candidates = [thing for thing in things if thing.is_supported or kind_of(thing.name) in LIVING]
-    candidates = candidates or [thing for thing in things if thing.is_certain]  # such as a train that fills the frame
-    return _add_companions(candidates[0], candidates[1:]) if candidates else []
-
-
-def _add_companions(first: Thing, others: Sequence[Thing]) -> list[Thing]:
-    others = [thing for thing in others if not _is_picture(thing, first)]
-    main = [first, *(thing for thing in others if thing.is_certain and _is_peer(thing, first))]
-    rest = (thing for thing in others if thing not in main)
-    return main + [thing for thing in rest if _is_shown(thing, first) or any(_ride_together(thing, to) for to in main)]
-
-
-def _is_peer(thing: Thing, first: Thing) -> bool:
-    """Whether a thing shares the scene with the most important one, joins it for good, or takes its place."""
-    if thing.weight / len(thing.sightings) < RULES.peer * first.weight / len(first.sightings):
-        return False
-    if not thing.pair_boxes(first):
-        return True
-    stays = thing.sightings[-1].position >= first.sightings[-1].position
-    if not stays and 2 * len(thing.sightings) <= len(first.sightings):
-        return False
-    # The hands and the lap of somebody who holds an animal are cut off by the frame.
-    return kind_of(thing.name) == kind_of(first.name) or (kind_of(thing.name) in LIVING and not thing.is_cut_off)
-
-
-def _is_picture(thing: Thing, first: Thing) -> bool:
-    """Whether somebody seems to hang on the wall: nothing changes there, while the most important thing does."""
-    return kind_of(thing.name) in LIVING and thing.change < min(RULES.still, first.change / 2)
-
-
-def _is_shown(thing: Thing, first: Thing) -> bool:
-    """Whether a thing stands out in the middle beside the most important one, as a product or a backpack does."""
-    if kind_of(thing.name) in ("person", "vehicle", *FURNITURE) or not _accompanies(thing, first):
-        return False
-    if not first.is_cut_off and thing.motion < first.motion / 2:  # scenery that somebody passes
-        return False
-    return thing.is_central and thing.is_supported and thing.weight > RULES.bystander * first.weight
-
-
-def _ride_together(thing: Thing, other: Thing) -> bool:
-    """Whether one is a person, and the other what this person rides."""
-    person, item = (thing, other) if thing.name == "person" else (other, thing)
-    if person.name != "person" or item.name not in RIDDEN or not (thing.is_certain and _accompanies(thing, other)):
-        return False
-    return bool(np.mean([is_ridden(box, body) for box, body in item.pair_boxes(person)]) >= 0.5)
-
-
-def _accompanies(thing: Thing, other: Thing) -> bool:
-    return 2 * len(thing.pair_boxes(other)) >= len(other.sightings)
-
-
-def _select_notable(things: Sequence[Thing], main: Sequence[Thing]) -> list[Thing]:
-    """Return the people, animals and vehicles beside the main things that users may want to select."""
-    others = (thing for thing in things if thing not in main and thing.is_certain)
-    notable = (thing for thing in others if thing.prominence >= RULES.bystander * things[0].prominence)
+def _select_notable(things: Sequence[Thing]) -> list[Thing]:
+    """Return the people, animals and vehicles that users may want to select."""
+    notable = (thing for thing in things if thing.is_certain and thing.weight >= RULES.bystander * things[0].weight)
     return [thing for thing in notable if kind_of(thing.name) in (*LIVING, "vehicle")][:_MAX_THINGS]
 
 

@@ -25,18 +25,13 @@ class ChoiceRules:
     certainty: float = 0.85
     # probability below which a box inside another repeats it, and the detector looks again at a named thing
     proof: float = 0.95
-    # fit of the salient pixels to a box from which on that thing is salient
-    support: float = 0.6
     # similarity of two sightings of one thing
     min_link: float = 0.2
     # how likely a video is about a thing at rest that does not live, and what motion of its own adds to that
     thing_weight: float = 0.15
     motion_weight: float = 1.5
-    # weight of a main thing, and weight or area of one that gets an ID or is redrawn, as parts of the largest
-    peer: float = 0.25
+    # weight or area of a thing that gets an ID or is redrawn, as a part of the largest
     bystander: float = 0.1
-    # change in gray levels below which a person or an animal is a picture
-    still: float = 1.0
 
 
 RULES = ChoiceRules()
@@ -77,6 +72,8 @@ class TrackingRules:
     motion_urgency: float = 1.5
     # weight of the network for detail in the key frames of the quality best
     key_detail: float = 0.5
+    # number of recent key frames by which that quality finds an object; the others take one
+    best_memories: int = 3
     # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
     # runs of SAM 2's encoder
     allowance: float = 3

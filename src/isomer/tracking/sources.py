@@ -1,26 +1,19 @@
-"""The sources of things: the detector's boxes, and what DINOv2 finds salient."""
+"""The detector's sightings in some frames of a shot."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-
 import cv2
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
-from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, iou
-from isomer.networks.detector import Detect, Detection
-from isomer.tracking.geometry import box_around, coverage, draw_box, overlap, spread_points, subtract
+from isomer.masks import Mask
+from isomer.networks.detector import Detect
+from isomer.tracking.geometry import coverage, draw_box, overlap
 from isomer.tracking.prompt import Box
-from isomer.tracking.rules import RULES
-from isomer.tracking.things import CENTER, FURNITURE, UNKNOWN, Sighting, Thing, kind_of, remove_repetitions
-from isomer.tracking.tracker import Tracker
-from isomer.tracking.wholes import Proposals
+from isomer.tracking.things import Sighting, Thing, kind_of, remove_repetitions
 
-Salience = Callable[[NDArray[np.uint8]], Probability]
+_CENTER: Box = (0.25, 0.2, 0.5, 0.6)  # where a thing is in the second view
 
 
 def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
@@ -29,24 +22,13 @@ def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
     return [positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count)]
 
 
-def detect_in_frame(
-    tracker: Tracker, position: int, detect: Detect, measure_salience: Salience | None = None
-) -> list[Sighting]:
-    """Return the detector's things in a frame; with salience an unknown one too."""
-    shot = tracker.shot
-    image, other = shot.image(position), shot.image(_find_neighbor(shot, position))
-    moving, difference = find_own_motion(image, other), cv2.cvtColor(cv2.absdiff(image, other), cv2.COLOR_RGB2GRAY)
-    detections = remove_repetitions(detect(image))
-    salience = resize_map(measure_salience(image), *shot.map_shape(position)) if measure_salience else None
-    if salience is not None:
-        detections += _find_unknown(tracker, position, detections, salience)
-
-    def describe(detection: Detection) -> Sighting:
-        change = float(difference[draw_box(detection.box, difference.shape)].mean())
-        support = 1 if salience is None else _measure_support(salience > 0.5, detection.box)
-        return Sighting(position, detection, _measure_motion(moving, detection.box), change, support)
-
-    return list(map(describe, detections))
+def detect_in_frame(shot: Shot, position: int, detect: Detect) -> list[Sighting]:
+    """Return the detector's things in a frame."""
+    image = shot.image(position)
+    moving = find_own_motion(image, shot.image(_find_neighbor(shot, position)))
+    return [
+        Sighting(position, found, _measure_motion(moving, found.box)) for found in remove_repetitions(detect(image))
+    ]
 
 
 def is_named_again(thing: Thing, shot: Shot, detect: Detect) -> bool:
@@ -58,7 +40,7 @@ def is_named_again(thing: Thing, shot: Shot, detect: Detect) -> bool:
     matrix = np.column_stack([zoom * np.eye(2), np.divide(image.shape[1::-1], 2) - zoom * (corner + sides / 2)])
     view = np.asarray(cv2.warpAffine(image, matrix, image.shape[1::-1], borderValue=cv2.mean(image)), np.uint8)
     same = (found.box for found in detect(view) if kind_of(found.name) == kind_of(thing.name))
-    return any(overlap(box, CENTER) > 0.5 for box in same)
+    return any(overlap(box, _CENTER) > 0.5 for box in same)
 
 
 def _find_neighbor(shot: Shot, position: int) -> int:
@@ -69,31 +51,3 @@ def _measure_motion(moving: Mask, box: Box) -> float:
     """Return how much more of a box moves than of the rest of the frame; a third of it counts as all."""
     inside = draw_box(box, moving.shape)
     return float(np.clip(3 * (coverage(moving, inside) - coverage(moving, ~inside)), 0, 1))
-
-
-def _measure_support(mask: Mask, box: Box) -> float:
-    """Return the IoU of a box with that of a mask's part in it; less if this fills under a quarter of it."""
-    inside = draw_box(box, mask.shape)
-    return iou(draw_box(box_around(mask & inside), mask.shape), inside) * min(4 * coverage(mask, inside), 1)
-
-
-def _find_unknown(
-    tracker: Tracker, position: int, detections: Sequence[Detection], salience: Probability
-) -> list[Detection]:
-    """Return the most salient whole in the middle of the frame, unless detected things have that place."""
-    is_salient, center, taken = salience > 0.5, draw_box(CENTER, salience.shape), np.zeros(salience.shape, bool)
-    if not is_salient[center].any():
-        return []
-    close_up = tracker.close_up(position, taken)
-    for thing in detections:
-        if thing.score >= RULES.certainty and thing.name not in FURNITURE and overlap(CENTER, thing.box):
-            taken |= max(close_up.decode(box=thing.box), key=lambda c: c.quality + c.stability).mask
-    free = subtract(is_salient, taken)
-    if coverage(taken, center & is_salient) > 0.5 or not free[center].any():
-        return []
-    _, regions = cv2.connectedComponents(free.view(np.uint8))
-    region = regions == np.bincount(regions.ravel(), (salience * (free & center)).ravel()).argmax()
-    candidates = Proposals(close_up, region).candidates
-    candidates += close_up.decode(spread_points(region, 3), box=box_around(region))
-    mask = max(candidates, key=lambda c: c.quality + c.stability + 2 * iou(c.mask, region)).mask
-    return [Detection(box_around(mask), {UNKNOWN: float(salience[region].mean()) ** 0.5})] if mask.any() else []

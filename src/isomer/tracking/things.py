@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from math import inf
 from typing import NamedTuple
 
 import numpy as np
@@ -15,13 +14,8 @@ from isomer.tracking.geometry import compare_boxes, overlap
 from isomer.tracking.prompt import Box
 from isomer.tracking.rules import RULES
 
-UNKNOWN = ""
-"""Name of what the detector does not know."""
-CENTER: Box = (0.25, 0.2, 0.5, 0.6)
-"""The part of the frame where people hold what they want to show."""
 ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
 VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
-FURNITURE = {"bench", "chair", "couch", "bed", "dining table", "toilet", "sink", "oven", "refrigerator", "tv"}
 RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
 LIVING = "person", "animal"
 """Kinds that a video is likely about even if they rest."""
@@ -33,17 +27,10 @@ class Sighting(NamedTuple):
     position: int
     detection: Detection
     motion: float = 0.0  # 0 if it moves with the background, up to 1
-    change: float = inf  # mean difference in its box to a frame nearby, in gray levels
-    support: float = 1.0  # how well the salient pixels fill its box, 0 to 1; only `commercial` measures it
 
     @property
     def weight(self) -> float:
-        """Importance: the prominence, up to twice with support."""
-        return self.prominence * (1 + self.support)
-
-    @property
-    def prominence(self) -> float:
-        """Certain, large, central, living and moving things have most."""
+        """Importance: certain, large, central, living and moving things have most."""
         x, y, width, height = self.detection.box
         distance = np.hypot(x + width / 2 - 0.5, y + height / 2 - 0.5)
         prior = (
@@ -67,11 +54,11 @@ class Thing:
 
     @property
     def name(self) -> str:
-        """The name that is most probable over all sightings, or `UNKNOWN`."""
+        """The name that is most probable over all sightings."""
         votes: Counter[str] = Counter()
         for sighting in self.sightings:
             votes.update(sighting.detection.names)
-        return max(votes, key=lambda name: (name != UNKNOWN, votes[name]))
+        return max(votes, key=votes.__getitem__)
 
     @property
     def weight(self) -> float:
@@ -79,47 +66,15 @@ class Thing:
         return sum(sighting.weight for sighting in self.sightings)
 
     @property
-    def prominence(self) -> float:
-        """The same without the salience, which leaves out bystanders."""
-        return sum(sighting.prominence for sighting in self.sightings)
-
-    @property
-    def motion(self) -> float:
-        """Mean motion of its own, 0 to 1."""
-        return float(np.mean([sighting.motion for sighting in self.sightings]))
-
-    @property
-    def change(self) -> float:
-        """Largest change in its box, in gray levels."""
-        return max(sighting.change for sighting in self.sightings)
-
-    @property
     def confidence(self) -> float:
-        """Highest probability of its name's kind in any frame; 0 without a name."""
+        """Highest probability of its name's kind in any frame."""
         kind, votes = kind_of(self.name), (sighting.detection.names.items() for sighting in self.sightings)
-        return max(sum(p for name, p in vote if name and kind_of(name) == kind) for vote in votes)
+        return max(sum(p for name, p in vote if kind_of(name) == kind) for vote in votes)
 
     @property
     def is_certain(self) -> bool:
         """Whether the detector is sure of its kind."""
         return self.confidence >= RULES.certainty and not self.is_doubted
-
-    @property
-    def is_supported(self) -> bool:
-        """Whether it is salient."""
-        return bool(np.mean([sighting.support for sighting in self.sightings]) >= RULES.support)
-
-    @property
-    def is_cut_off(self) -> bool:
-        """Whether it mostly reaches the top or a side of the frame."""
-        boxes = (sighting.detection.box for sighting in self.sightings)
-        return bool(np.mean([min(x, y, 1 - x - width) < 0.01 for x, y, width, _ in boxes]) > 0.5)
-
-    @property
-    def is_central(self) -> bool:
-        """Whether its middle is mostly where people hold what they want to show."""
-        boxes = (sighting.detection.box for sighting in self.sightings)
-        return bool(np.mean([overlap((x + w / 2, y + h / 2, 1e-3, 1e-3), CENTER) for x, y, w, h in boxes]) > 0.5)
 
     def pair_boxes(self, other: Thing) -> list[tuple[Box, Box]]:
         """Return the boxes of both things in the frames that show both."""

@@ -7,15 +7,13 @@ from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
-import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.files import atomic_path, report_write_errors
-from isomer.model.encoders.dinov2 import PATCH
-from isomer.model.encoders.frozen import CELL
 from isomer.runtime import Runtime
 from isomer.runtime.network import NetworkFunction, load_network
+from isomer.runtime.shared_dinov2 import compute_features
 
 
 def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArray[np.float16]:
@@ -29,8 +27,7 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
     if path:
         with suppress(OSError, ValueError, EOFError):
             return np.asarray(np.load(path), np.float16)
-    image = cv2.resize(frame, (width // CELL * PATCH, height // CELL * PATCH))
-    features = np.asarray(_load_dinov2()({"image": image[None]})[0][0], np.float16)
+    features = compute_features(_load_dinov2(), frame).astype(np.float16)
     if path:
         with report_write_errors(path), atomic_path(path) as temporary, temporary.open("wb") as file:
             np.save(file, features)

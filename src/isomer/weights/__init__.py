@@ -99,6 +99,21 @@ NETWORKS = {
             ("float32", "bfloat16"),
         ),
         NetworkSpec(
+            "isomer_dinov2",
+            "finds the main object",
+            APACHE,
+            _name_files("isomer_dinov2", "_fusion.onnx", ".safetensors"),
+            384,
+        ),
+        NetworkSpec(
+            "free_detail",
+            "adds limbs and outlines",
+            APACHE,
+            _name_files("free_detail", ".onnx", "_int8.xml", "_int8.bin"),
+            256,
+            ("float32", "int8"),
+        ),
+        NetworkSpec(
             "detail",
             "adds limbs and outlines",
             NON_COMMERCIAL,

@@ -23,7 +23,7 @@ assert [annotation["category_id"] for annotation in coco["annotations"]] == [3] 
 listed = json.loads(subprocess.check_output("isomer objects cars.isomer.json --json".split()))["objects"]
 assert [(entry["number"], entry["category"]) for entry in listed] == [(1, "car"), (2, "car")]
 
-for options in ({"commercial": True}, {"names": True}, {"keep": ["car"]}):
+for options in ({"names": True}, {"keep": ["car"]}):
     try:
         isomer.segment_video("cars.mp4", "cutout.mov", **options)
     except InputError as error:

@@ -63,7 +63,7 @@ async function openJob(id, signal) {
   showUpload(null);
   saveVideo(id, { name: job.name, quality: job.quality });
   await openPlayer(job, signal, () => cancelJob(id));
-  if (!job.commercial && !job.names) saveVideo(id, { framesPerSecond: job.frames_per_second });
+  if (!job.names) saveVideo(id, { framesPerSecond: job.frames_per_second });
 }
 
 function cancelJob(id) {

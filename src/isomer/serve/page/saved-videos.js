@@ -1,15 +1,21 @@
 // The user's videos: their job IDs and settings, kept in this browser because only the demo lists its jobs.
 
 const KEY = `isomer:videos:${location.pathname}`;
+const PAID_KEY = "isomer:paid";
 const MAX_VIDEOS = 50;
 
 /** Return the videos, newest first: `id`, `name`, `quality`, `settings`, `framesPerSecond`. */
 export function listVideos() {
-  try {
-    return JSON.parse(localStorage.getItem(KEY)) ?? [];
-  } catch {
-    return []; // storage is switched off, or was written by something else
-  }
+  return read(KEY) ?? [];
+}
+
+/** Return whether the user's work is paid, or null until they have said so. */
+export function readIsPaid() {
+  return read(PAID_KEY);
+}
+
+export function saveIsPaid(isPaid) {
+  store(PAID_KEY, isPaid);
 }
 
 export function findVideo(id) {
@@ -22,17 +28,25 @@ export function saveVideo(id, changes) {
   const video = videos.find((other) => other.id === id);
   if (video) Object.assign(video, changes);
   else videos.unshift({ id, ...changes });
-  store(videos.slice(0, MAX_VIDEOS));
+  store(KEY, videos.slice(0, MAX_VIDEOS));
 }
 
 export function forgetVideo(id) {
-  store(listVideos().filter((video) => video.id !== id));
+  store(KEY, listVideos().filter((video) => video.id !== id));
 }
 
-function store(videos) {
+function read(key) {
   try {
-    localStorage.setItem(KEY, JSON.stringify(videos));
+    return JSON.parse(localStorage.getItem(key));
+  } catch {
+    return null; // storage is switched off, or was written by something else
+  }
+}
+
+function store(key, value) {
+  try {
+    localStorage.setItem(key, JSON.stringify(value));
   } catch (error) {
-    console.warn(error); // full or switched off: the page works without the list
+    console.warn(error); // full or switched off: the page works without it
   }
 }

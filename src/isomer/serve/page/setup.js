@@ -2,17 +2,16 @@
 
 import { offerCrop, readCrop } from "./crop.js";
 import { formatDuration, formatPosition } from "./format-time.js";
-import { listVideos } from "./saved-videos.js";
+import { listVideos, readIsPaid, saveIsPaid } from "./saved-videos.js";
 import { showView } from "./views.js";
 
-const RELATIVE_TIME = { fast: 0.9, default: 1, best: 7 }; // measured: see Qualities in benchmarks/README.md
-const RELATIVE_TEXT = { fast: "a little faster", default: "for most videos", best: "takes 7 times as long" };
+const RELATIVE_TIME = { fast: 0.3, default: 1, best: 5 }; // measured: see Qualities in benchmarks/README.md
+const RELATIVE_TEXT = { fast: "3 times as fast, less steady", default: "for most videos", best: "takes 5 times as long" };
 const FRAMES_PER_SECOND = 30; // of most videos; browsers do not tell that of a file
-const DETECTOR_OPTIONS = ["names", "commercial"];
 const MIN_SECONDS = 0.5; // of a part
 const $ = (id) => document.getElementById(id);
 
-/** Offer the quality presets and the detector as the server describes them. */
+/** Offer the quality presets, names and terms as the server describes them. */
 export function offerChoices({ paths, components }) {
   const described = Object.fromEntries(paths["/v1/jobs"].post.parameters.map((parameter) => [parameter.name, parameter]));
   const { schema, description } = described.quality;
@@ -25,13 +24,16 @@ export function offerChoices({ paths, components }) {
   $("qualities").append(...labels);
   $("qualities").title = description;
   $("qualities").hidden = false;
-  for (const id of DETECTOR_OPTIONS) $(id).checked = described[id].schema.default;
-  $("commercial").disabled = $("commercial").checked; // such a server has no other jobs
-  $("detector").onchange = () => {
-    $("names").disabled = $("commercial").checked;
-    $("qualities").disabled = DETECTOR_OPTIONS.some((id) => $(id).checked);
-  };
-  $("detector").onchange();
+  $("names").checked = described.names.schema.default;
+  askAboutPaidWork(described.commercial.schema.default);
+}
+
+/** The browser keeps the answer. A server for commercial use has no other jobs, so it does not ask. */
+function askAboutPaidWork(isAlwaysPaid) {
+  const answer = isAlwaysPaid ? true : readIsPaid();
+  if (answer !== null) $(answer ? "commercial" : "unpaid").checked = true;
+  $("unpaid").disabled = isAlwaysPaid;
+  $("paid").onchange = () => saveIsPaid($("commercial").checked);
 }
 
 /** Show a file with what can be chosen; `onBegin` receives the parameters of its upload. */
@@ -86,7 +88,7 @@ function offerRange(duration) {
 }
 
 function readParameters() {
-  const parameters = Object.fromEntries(DETECTOR_OPTIONS.map((id) => [id, $(id).checked]));
+  const parameters = { names: $("names").checked, commercial: $("commercial").checked };
   const quality = document.querySelector("[name=quality]:checked")?.value;
   if (quality) parameters.quality = quality;
   const crop = $("setup-picture").hidden ? "" : readCrop($("setup-video"));

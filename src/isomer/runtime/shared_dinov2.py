@@ -1,0 +1,38 @@
+"""The backend of `isomer_dinov2`, whose graph leaves out DINOv2: the package has room for one copy only."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.options import FREE_MODEL
+from isomer.runtime.backend import Backend
+from isomer.runtime.devices import Runtime
+from isomer.runtime.network import NetworkFunction, load_network
+
+_CELL, _PATCH = 16, 14  # stride of the features in the network's input, and in that of DINOv2
+
+
+def compute_features(dinov2: NetworkFunction, frame: NDArray[np.uint8]) -> NDArray[np.float32]:
+    """Return the features of an RGB frame, uint8 [H, W, 3], as the network takes them: [H / 16, W / 16, 768]."""
+    height, width = frame.shape[:2]
+    image = cv2.resize(frame, (width // _CELL * _PATCH, height // _CELL * _PATCH))
+    return np.asarray(dinov2({"image": image[None]})[0][0], np.float32)
+
+
+class SharedDinov2Backend(Backend):
+    """DINOv2 and the rest of the network, one after the other, in OpenVINO or ONNX Runtime; see `Backend`."""
+
+    stride, workers = 2 * _CELL, 1
+
+    def __init__(self, runtime: Runtime, threads: int | None = None) -> None:
+        self._dinov2, self._fuse = (load_network(name, runtime, threads=threads) for name in ("dinov2", FREE_MODEL))
+
+    def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
+        """See `Backend`."""
+        features = np.stack([compute_features(self._dinov2, frame) for frame in frames])
+        (probabilities,) = self._fuse({"frames": frames, "flows": flows, "features": features})
+        return lambda: probabilities
