@@ -238,7 +238,7 @@ def test_version_and_date_are_consistent() -> None:
 def test_license_names_all_weights_in_the_package() -> None:
     terms = (ROOT / "LICENSES" / "LicenseRef-Isomer-Weights.txt").read_text(encoding="utf-8")
     for weights in [*BUNDLED_WEIGHTS.glob("isomer_*.onnx"), *BUNDLED_WEIGHTS.glob("isomer_*.safetensors")]:
-        assert weights.name in terms
+        assert (weights.name in terms) != weights.name.startswith("isomer_dinov2")  # which is under Apache-2.0
 
 
 def test_bug_reports_require_the_output_of_doctor() -> None:

@@ -16,7 +16,6 @@ from isomer.colors import parse_outline
 from isomer.errors import ArgumentError
 from isomer.object_selector import list_names, parse_selector, parse_time
 from isomer.option_group import OptionGroup, accept_earlier_orders, get_options, option
-from isomer.weights import NETWORKS
 
 if TYPE_CHECKING:
     from isomer.masks import Window
@@ -398,11 +397,3 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     def may_name(self) -> bool:
         """Whether objects get names if the detector can be had; programs for 0.3.0 and 0.4.0 count on that."""
         return self.commercial and self.needs_tracking
-
-    @property
-    def is_restricted(self) -> bool:
-        """Whether weights of the package are loaded that rule out paid work."""
-        values = self.preset_values
-        spec = NETWORKS.get(values.model) if isinstance(values.model, str) else None
-        has_model = spec is not None and not spec.license.allows_commercial_use
-        return not self.commercial and bool(has_model or values.detail or values.appearance)

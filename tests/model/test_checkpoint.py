@@ -544,7 +544,9 @@ def test_unknown_model_name_gives_a_suggestion() -> None:
 def test_models_load_weights_from_the_package() -> None:
     expected = load_checkpoint(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.safetensors")
     assert_same_weights(create_model("isomer_mobilenet_v2"), expected)
-    assert "weights: isomer_mobilenet_v2, isomer_efficientnet_lite0)" in get_error("isomer_swin_tiny", create_model)
+    assert "weights: isomer_mobilenet_v2, isomer_efficientnet_lite0, isomer_dinov2)" in get_error(
+        "isomer_swin_tiny", create_model
+    )
     assert "fusion 'isomer', not 'vanilla'" in get_error(
         "isomer_mobilenet_v2", lambda name: create_model(name, fusion="vanilla")
     )

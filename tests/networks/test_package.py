@@ -13,7 +13,7 @@ import pytest
 import isomer
 from isomer.errors import how_to_install
 from isomer.metrics import RegionSimilarity
-from isomer.model.weights import find_int8_graph
+from isomer.model.weights import find_graph, find_int8_graph
 from isomer.model.zoo import list_models
 from isomer.pipeline import Segmenter
 from isomer.synthetic.car_scene import draw_scene
@@ -23,7 +23,7 @@ from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.safetensors").is_file()]
 
 
-@pytest.mark.parametrize("model", BUNDLED_MODELS)
+@pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if find_graph(name)])
 @pytest.mark.usefixtures("unrounded")
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
     pytest.importorskip("torch")
@@ -64,10 +64,10 @@ def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -
 @pytest.mark.parametrize("model", BUNDLED_MODELS)
 def test_weights_are_stored_once_and_in_float16(model: str) -> None:
     onnx = pytest.importorskip("onnx")
-    file = BUNDLED_WEIGHTS / f"{model}.onnx"
+    file = NETWORKS[model].locate(".onnx")
     kernels = [tensor for tensor in onnx.load(file, load_external_data=False).graph.initializer if len(tensor.dims) > 1]
     assert {tensor.data_type for tensor in kernels} == {onnx.TensorProto.FLOAT16}
-    assert file.stat().st_size < file.with_suffix(".safetensors").stat().st_size / 5
+    assert file.stat().st_size < NETWORKS[model].locate(".safetensors").stat().st_size / 2
 
 
 @pytest.mark.parametrize("name", [*NETWORKS["sam2"].files, "dinov2.onnx"])

@@ -236,7 +236,7 @@ def segment_with_names(folder: Path, options: VideoOptions, limits: Limits, repo
     """Segment the bright pixels. With the detector each object is a kite, and the warning says which options ran."""
     summary = segment_bright(folder, replace(options, names=False, commercial=False), limits, report)
     results = Results.open(job_results(folder))
-    if options.uses_detector:
+    if options.uses_detector or options.may_name:
         results.steps[0].objects = [replace(obj, name="kite") for obj in results.steps[0].objects]
         results.commit()
     return replace(summary, warning=f"names={options.names} commercial={options.commercial}")

@@ -17,6 +17,7 @@ from isomer.errors import InputError, printable
 from isomer.option_group import Option, OptionGroup, get_options
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.serve.options import Limits
+from isomer.weights import NETWORKS
 
 _Group = TypeVar("_Group", bound=OptionGroup)
 
@@ -270,7 +271,10 @@ def print_next_step(arguments: argparse.Namespace, text: str, *command: object) 
 
 def mention_terms(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Say that a run uses non-commercial weights, if it does."""
-    if options.is_restricted:
+    preset = options.preset_values
+    model = NETWORKS.get(str(preset.model))  # a user's file has terms of its own
+    has_model = model is not None and not model.license.allows_commercial_use
+    if not options.commercial and (has_model or preset.detail or preset.appearance):
         print_next_step(arguments, "these weights are for non-commercial use; for paid work, add --commercial")
 
 

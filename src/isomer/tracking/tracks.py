@@ -198,10 +198,7 @@ class KeyFrameTracker:
             middle = (start + end) // 2
             ahead = carry_map(self.unite(tracks, end), self.frames.link(middle, end).flow) > 0.5
             self.advance(tracks, start, middle, ahead)
-            for track in tracks:  # before somebody enters, SAM 2 may find something that looks like them
-                ends = track.logits.keys() & {start, end}
-                if len(ends) < 2 and not any(self.continues(track, known, middle) for known in ends):
-                    track.remove(middle)
+            self._remove_strays(tracks, start, middle, end)
             stops.insert(stops.index(end), middle)
 
     def interpolate(
@@ -226,6 +223,15 @@ class KeyFrameTracker:
                 first, last = sorted((start, end))
                 for between in self.frames.match(first, last).between[:: 1 if start < end else -1]:
                     yield fill(read_key(first), read_key(last), between)
+
+    def _remove_strays(self, tracks: Sequence[Track], start: int, middle: int, end: int) -> None:
+        """Keep who comes or goes only on their way: before they enter, SAM 2 may find something that is like them."""
+        if any(is_blank(self.frames.frame(position).decoded) for position in (start, end)):
+            return  # nothing is visible there, so nobody has left
+        for track in tracks:
+            ends = track.logits.keys() & {start, end}
+            if len(ends) < 2 and not any(self.continues(track, known, middle) for known in ends):
+                track.remove(middle)
 
     def _recall_close_up(self, position: int, around: Mask) -> CloseUp | None:
         """Return a known close-up of a frame that has a mask and is not much too large, or None."""
