@@ -17,6 +17,7 @@ import numpy as np
 
 from isomer.datasets.label_table import read_label_table
 from isomer.datasets.masks import read_image_mask, read_image_with_mask
+from isomer.masks import find_outline
 from isomer.media.images.files import read_image
 from isomer.object_names import CATEGORY_IDS
 from isomer.synthetic.cutout_images import Cutout
@@ -31,6 +32,7 @@ _RIDDEN = {"bicycle", "motorcycle", "horse", "boat", "elephant"}
 _KINDS: dict[Kind, float] = {"person": 0.4, "animal": 0.27, "vehicle": 0.18, "thing": 0.15}  # fractions of the cutouts
 _MAX_HOLE = 0.22  # fraction of a photograph that may be filled in when it serves as a background
 _FOREGROUND = 0.35  # fraction of the people and animals before which something lies near the camera
+_HELD = 0.5  # fraction of the leading people who hold a thing
 _CACHED = 2048  # photographs in memory, about 1 MB each at 448 pixels
 
 
@@ -138,6 +140,7 @@ class Composer:
         """Create a composition of one photograph with its own object."""
         builder = _Builder(self, rng, size)
         images = builder.add_photograph("any", 0.15)
+        builder.add_held(0)
         builder.add_foreground(0)
         return builder.finish(*images, lead=0)
 
@@ -185,6 +188,7 @@ class _Builder:
             self.add_object(kind, self.draw_extent(0.14, 0.6), rng.uniform(0, 1), rng.uniform(0.3, 0.75))
         if rng.random() < 0.3:
             self.add_scenery()
+        self.add_held(lead)
         self.add_foreground(lead)
         return self.finish(*images, lead=lead)
 
@@ -320,6 +324,21 @@ class _Builder:
         if not is_shadow:
             image = np.asarray(cv2.blur(cv2.warpAffine(sprite.image, matrix, self.size), (5, 2)), np.uint8)
         self.sprites.append(Sprite(image, alpha.astype(np.uint8), sprite.foot, sprite.owner, is_solid=False))
+
+    def add_held(self, lead: int) -> None:
+        """Sometimes add a small thing to the upper part of a person, as a cup in a hand is. It is a part of them."""
+        rng, body = self.rng, next(sprite for sprite in self.sprites if sprite.owner == lead)
+        _, top, width, height = cv2.boundingRect(body.alpha)
+        rows, columns = np.nonzero(find_outline(body.alpha > 127)[: top + 3 * height // 4])
+        if self.kinds[lead] != "person" or not len(rows) or rng.random() > _HELD:
+            return
+        (cutout, kind), point = self.read("thing"), rng.integers(len(rows))
+        if kind == "thing":
+            extent, center = (width * height) ** 0.5 * rng.uniform(0.15, 0.35), (columns[point], rows[point])
+            sprite = self.place(cutout, extent, center, rng.normal(0, 0.6))
+            self.sprites.append(
+                replace(sprite, foot=(body.foot[0], body.foot[1] + rng.choice((-0.1, 0.1))), owner=lead)
+            )
 
     def add_foreground(self, lead: int) -> None:
         """Sometimes add something large at the lower border, before a person or an animal, such as a cushion."""
