@@ -55,11 +55,10 @@ FLOORS = {
         "everyday": {"J": 92.2},
         "davis-dev": {"J&F": 82.7},
     },
-    # Those of the default, but 2 lower in J and J&F as long as the default has other weights.
     "commercial": {
-        "whole": {"J": 91.5, "flawed": 30, "pops": 4.4},
-        "everyday": {"J": 91.7},
-        "davis-dev": {"J&F": 85.3},
+        "whole": {"J": 93.5, "flawed": 30, "pops": 4.4},
+        "everyday": {"J": 93.7},
+        "davis-dev": {"J&F": 87.3},
         "alpha": {"edge": 9.7, "flicker": 10.7},
     },
 }
