@@ -221,7 +221,7 @@ class ObjectGroup:
         masks = track.read_masks(self.votes.positions)
         others = [other for other in self.tracks if other is not track]
         contacts = [contact(mask, subtract(self.tracker.unite(others, n) > 0.5, mask)) for n, mask in masks.items()]
-        return sum(contacts) > _MIN_HELD * len(masks) and 2 * sum(self._find_motion(track).values()) > len(masks)
+        return sum(contacts) > _MIN_HELD * len(masks) and 2 * sum(self._find_motion(track).values()) >= len(masks)
 
     def _refuse_furniture(self, position: int, mask: Mask) -> None:
         """Refuse the unsure regions of a vote that do not move: until somebody comes, the proposer takes a stove."""
