@@ -16,7 +16,7 @@ HEADER = "isomer"
 """Entry of a safetensors header with all that Isomer stores; the order of several entries would vary."""
 
 WEIGHTS_LICENSE = NON_COMMERCIAL.name
-"""Terms of the weights in the package, and of all that is made from them."""
+"""Terms of the non-commercial weights in the package, and of all that is made from them."""
 
 _LICENSES = {
     WEIGHTS_LICENSE: "For research and other non-commercial use, as the weights that this network was trained from; "

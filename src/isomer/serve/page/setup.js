@@ -5,8 +5,8 @@ import { formatDuration, formatPosition } from "./format-time.js";
 import { listVideos, readIsPaid, saveIsPaid } from "./saved-videos.js";
 import { showView } from "./views.js";
 
-const RELATIVE_TIME = { fast: 0.3, default: 1, best: 5 }; // measured: see Qualities in benchmarks/README.md
-const RELATIVE_TEXT = { fast: "3 times as fast, less steady", default: "for most videos", best: "takes 5 times as long" };
+const RELATIVE_TIME = { fast: 0.3, default: 1, best: 3 }; // measured: see Qualities in benchmarks/README.md
+const RELATIVE_TEXT = { fast: "3 times as fast, less steady", default: "for most videos", best: "takes 3 times as long" };
 const FRAMES_PER_SECOND = 30; // of most videos; browsers do not tell that of a file
 const MIN_SECONDS = 0.5; // of a part
 const $ = (id) => document.getElementById(id);
