@@ -21,6 +21,7 @@ data:
     - {path: portraits, weight: 0.05}
     - {path: clothes, weight: 0.015}
     - {path: flowers, weight: 0.01}
+    - {path: shapes, weight: 0.1}
   backgrounds: [backgrounds]
   videos:  # weights are those of a sequence
     - {path: clips}

@@ -28,6 +28,7 @@ label "$sources/free/products" products --kind thing
 label "$sources/free/portraits" portraits --kind near --limit 90
 label "$sources/free/clothes" clothes --kind thing --limit 30
 label "$sources/free/flowers" flowers --kind thing --limit 25
+python -m isomer.recipes.draw_shapes backgrounds shapes
 
 # The people of the clips serve as cutouts too: they have more poses than those in the photographs.
 rm -rf people && mkdir -p people/images people/masks

@@ -1,0 +1,85 @@
+"""Draw plain shapes with their masks, as cutouts for training.
+
+    python -m isomer.recipes.draw_shapes BACKGROUNDS OUT [--count N]
+
+In photographs, plain areas are walls and furniture. Without these pictures a network learns that nothing plain is an
+object, and misses a ball, a box or a drawing however it moves.
+"""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Sequence
+from pathlib import Path
+
+import cv2
+import numpy as np
+
+from isomer.datasets.images import list_images
+from isomer.errors import InputError
+from isomer.files import create_folder
+from isomer.media.images.files import read_image, write_image
+from isomer.recipes.arguments import run_recipe
+from isomer.synthetic.cutout_images import Cutout
+from isomer.synthetic.scene import Image, Mask
+
+_WIDTH, _HEIGHT = 448, 320  # of the pictures, in pixels
+_MIN_CONTRAST = 40  # between the mean colors of a shape and of what it covers, in levels of 255
+
+
+def draw_cutout(rng: np.random.Generator, photographs: Sequence[Path]) -> Cutout:
+    """Return one shape before a drawn background or one of some photographs."""
+    if rng.random() < 0.3:
+        image = np.asarray(cv2.resize(read_image(photographs[rng.integers(len(photographs))]), (_WIDTH, _HEIGHT)))
+    else:
+        image = _draw_surface(rng, plain=0.3, grainy=0.5)
+    mask = _draw_outline(rng)
+    is_inside, surface = mask > 0, image
+    while np.abs(surface[is_inside].mean(0) - image[is_inside].mean(0)).max() < _MIN_CONTRAST:
+        surface = _draw_surface(rng, plain=0.7, grainy=0.15)
+    return Cutout(np.where(is_inside[..., None], surface, image), mask)
+
+
+def _draw_outline(rng: np.random.Generator) -> Mask:
+    """Return the mask of a rectangle, an ellipse or a polygon."""
+    center = np.array([_WIDTH, _HEIGHT]) * rng.uniform(0.25, 0.75, 2)
+    radii = _HEIGHT * rng.uniform(0.08, 0.22) * np.exp(rng.uniform(-0.4, 0.4, 2))
+    corners = int(rng.choice((3, 4, 5, 6, 64), p=(0.06, 0.5, 0.05, 0.04, 0.35)))
+    angles = 2 * np.pi * (np.arange(corners) + 0.5) / corners
+    turn = rng.uniform(0, np.pi) * (rng.random() < 0.3)
+    rotation = np.array([[np.cos(turn), np.sin(turn)], [-np.sin(turn), np.cos(turn)]])
+    points = center + (np.stack([np.cos(angles), np.sin(angles)], 1) * radii) @ rotation
+    mask = np.zeros((_HEIGHT, _WIDTH), np.uint8)
+    cv2.fillConvexPoly(mask, points.round().astype(np.int32), 255)
+    return mask
+
+
+def _draw_surface(rng: np.random.Generator, plain: float, grainy: float) -> Image:
+    """Return an image of one color or of smooth patches, perhaps with grain; both arguments are probabilities."""
+    colors = np.full((_HEIGHT, _WIDTH, 3), rng.uniform(0, 255, 3 if rng.random() < 0.7 else 1))
+    for probability, nodes in (1 - plain, rng.integers(2, 30)), (grainy, rng.integers(60, _HEIGHT)):
+        if rng.random() < probability:
+            noise = rng.normal(0, rng.uniform(8, 60), (nodes, nodes * _WIDTH // _HEIGHT, 3))
+            colors += cv2.resize(noise, (_WIDTH, _HEIGHT), interpolation=cv2.INTER_CUBIC)
+    return np.asarray(colors.clip(0, 255), np.uint8)
+
+
+def main() -> None:
+    """Write `OUT/images` and `OUT/masks`."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("backgrounds", type=Path, help="folder of photographs without objects")
+    parser.add_argument("out", type=Path, help="output folder")
+    parser.add_argument("--count", type=int, default=400, help="number of pictures (default: %(default)s)")
+    arguments = parser.parse_args()
+    if not (arguments.backgrounds.is_dir() and (photographs := list_images(arguments.backgrounds))):
+        raise InputError(f"{arguments.backgrounds}: no images; give a folder of photographs")
+    for folder in "images", "masks":
+        create_folder(arguments.out / folder)
+    for number in range(arguments.count):
+        cutout = draw_cutout(np.random.default_rng(number), photographs)
+        write_image(arguments.out / "images" / f"{number:04d}.png", cutout.image)
+        write_image(arguments.out / "masks" / f"{number:04d}.png", cutout.mask)
+
+
+if __name__ == "__main__":
+    run_recipe(main)
