@@ -33,7 +33,6 @@ QUALITIES = {
     "default": [],
     "best": ["--quality", "best"],
     "fast": ["--quality", "fast"],
-    "commercial": ["--commercial"],
 }
 """Options of `isomer segment`, by the name of a row of `FLOORS`."""
 
@@ -54,12 +53,6 @@ FLOORS = {
         "whole": {"J": 88.9, "flawed": 58, "pops": 18.6},
         "everyday": {"J": 92.2},
         "davis-dev": {"J&F": 82.7},
-    },
-    "commercial": {
-        "whole": {"J": 93.5, "flawed": 30, "pops": 4.4},
-        "everyday": {"J": 93.7},
-        "davis-dev": {"J&F": 87.3},
-        "alpha": {"edge": 9.7, "flicker": 10.7},
     },
 }
 """Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""

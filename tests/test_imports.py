@@ -108,7 +108,8 @@ def test_legacy_code_imports_no_stage_that_may_change() -> None:
 
 def test_base_modules_import_no_folders() -> None:
     imports = imports_by_file([HOME / f"{name}.py" for name in BASE_MODULES])
-    assert {file: imported - BASE_MODULES for file, imported in imports.items() if imported - BASE_MODULES} == {}
+    allowed = BASE_MODULES | {"weights"}  # a table that imports nothing
+    assert {file: imported - allowed for file, imported in imports.items() if imported - allowed} == {}
 
 
 def test_no_module_imports_itself_through_others() -> None:

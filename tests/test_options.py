@@ -26,6 +26,7 @@ from isomer.option_group import get_options
 from isomer.options import FLOWS, QUALITY_PRESETS, MaskAdjustments, QualityPreset, SegmenterOptions, VideoOptions
 from isomer.output_settings import resume_options
 from isomer.serve.options import Limits
+from isomer.weights import EARLIER_MODEL
 
 VIDEO_OPTIONS = set(get_options(VideoOptions)) - set(get_options(SegmenterOptions))
 REQUEST_OPTIONS = {
@@ -287,6 +288,8 @@ def test_presets_set_only_options_without_a_value(quality: str) -> None:
     for name, value in vars(custom_values).items():
         options = VideoOptions(quality=quality, **{name: value})
         expected = vars(QUALITY_PRESETS[quality]) | {name: value} | (alone if name == "model" else {})
+        if name == "detail":  # a size without a model asks for the earlier default
+            expected |= {"model": EARLIER_MODEL, "appearance": 224 if quality == "fast" else 256}
         if name == "passes" or (name in ("model", "detail", "appearance") and quality != "best"):
             expected["tracking"] = 0
         assert vars(options.preset_values) == expected
@@ -396,7 +399,7 @@ def test_a_run_of_an_earlier_version_resumes_with_its_networks_and_size() -> Non
     def resume(quality, **settings):
         return resume_options(VideoOptions(quality=quality), settings, Path("manifest.json"), BATCH_MANIFEST)
 
-    assert resume("default", model=QualityPreset.model, detail=256).preset_values.appearance == 0
-    assert resume("default", model=QualityPreset.model, detail=256, appearance=256).preset_values.appearance == 256
-    best = resume("best", model=QualityPreset.model, size=512, passes=3).preset_values
+    assert resume("default", model=EARLIER_MODEL, detail=256).preset_values.appearance == 0
+    assert resume("default", model=EARLIER_MODEL, detail=256, appearance=256).preset_values.appearance == 256
+    best = resume("best", model=EARLIER_MODEL, size=512, passes=3).preset_values
     assert (best.size, best.appearance) == (512, 256)

@@ -16,6 +16,7 @@ from isomer.colors import parse_outline
 from isomer.errors import ArgumentError
 from isomer.object_selector import list_names, parse_selector, parse_time
 from isomer.option_group import OptionGroup, accept_earlier_orders, get_options, option
+from isomer.weights import DEFAULT_MODEL, EARLIER_MODEL, NETWORKS
 
 if TYPE_CHECKING:
     from isomer.masks import Window
@@ -71,7 +72,7 @@ def parse_crop(text: str) -> Window:
 class QualityPreset:
     """Option values of one quality preset."""
 
-    model: str | Path | Isomer = "isomer_efficientnet_lite0"
+    model: str | Path | Isomer = DEFAULT_MODEL
     size: int = 384
     flow: str | FlowEstimator = "dis"
     key_interval: int = 48
@@ -80,12 +81,29 @@ class QualityPreset:
     passes: int = 1
     precision: str = "int8"
     detail: int = 256
-    appearance: int = 256
+    appearance: int = 0
     tracking: int = 448
+
+    @property
+    def detail_network(self) -> str:
+        """Name of the weights for `detail`; each was trained on the mistakes of its own main network."""
+        return "free_detail" if self.model == DEFAULT_MODEL else "detail"
+
+    @property
+    def has_faint_bystanders(self) -> bool:
+        """Whether the model's maps have only a trace of bystanders; see `isomer.segment.faint_objects`."""
+        return self.model == DEFAULT_MODEL
+
+    @property
+    def non_commercial_weights(self) -> list[str]:
+        """Names of the package's weights that these values load, and that rule out paid work."""
+        sizes = {str(self.model): self.size, self.detail_network: self.detail, "appearance": self.appearance}
+        used = [NETWORKS[name] for name, size in sizes.items() if size and name in NETWORKS]
+        return [spec.name for spec in used if not spec.license.allows_commercial_use]
 
 
 QUALITY_PRESETS = {
-    "fast": QualityPreset(size=256, detail=192, appearance=224, tracking=0),
+    "fast": QualityPreset(size=256, detail=192, tracking=0),
     "default": QualityPreset(),
     "best": QualityPreset(key_interval=6, passes=3, tracking=672),
 }
@@ -96,10 +114,8 @@ MIN_APPEARANCE = 160
 
 _PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset))
 _STREAM_OPTIONS = {"detail", "appearance", "passes"}  # whoever gives one wants the maps of the networks themselves
-FREE_MODEL = "isomer_dinov2"
-"""The main network of `commercial`."""
-_COMMERCIAL_VALUES = {"model": (FREE_MODEL,), "detail": (0,), "appearance": (0,), "passes": (1, 3)}
-"""Options that can ask for non-commercial weights, each with its values that do not."""
+_EARLIER_APPEARANCE = {"fast": 224, "default": 256, "best": 256}  # that `EARLIER_MODEL` has, by quality
+_WEIGHT_OPTIONS = ("appearance", "model", "detail", "passes")  # which can ask for non-commercial weights
 
 
 def _preset_text(name: str) -> str:
@@ -227,12 +243,12 @@ class SegmenterOptions(OptionGroup):
     )
     appearance: int | None = option(
         None,
-        "keep objects whole, also at rest, with a second network on up to N x N pixels; 0 turns it off",
+        "add the second network of the earlier model, on up to N x N pixels; it is non-commercial",
         kind=int,
         minimum=0,
         maximum=1024,
         unit=" pixels",
-        default_text=f"{_preset_text('appearance')}; other models or sizes below {MIN_APPEARANCE}: 0",
+        default_text=f"0; with {EARLIER_MODEL}: {_EARLIER_APPEARANCE['default']}",
     )
     _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
     tracking: int | None = option(
@@ -247,13 +263,15 @@ class SegmenterOptions(OptionGroup):
     def preset_values(self) -> QualityPreset:
         """Values of the preset options: those given, and the quality preset's for the rest."""
         given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
+        if self.model is None and (self.detail or self.appearance or self.passes == 2):
+            given["model"] = EARLIER_MODEL  # these values were chosen for it, in versions whose default it was
         values = replace(QUALITY_PRESETS[self.quality], **given)
-        is_other_model = values.model != QualityPreset.model  # an evaluation shall measure it alone
-        if self.detail is None and is_other_model:
-            values = replace(values, detail=0)
-        is_unwanted = is_other_model or not isinstance(self.backend, str) or values.size < MIN_APPEARANCE
-        if self.appearance is None and is_unwanted:
-            values = replace(values, appearance=0)
+        if self.detail is None and values.model not in (DEFAULT_MODEL, EARLIER_MODEL):
+            values = replace(values, detail=0)  # an evaluation shall measure another model alone
+        has_appearance = values.model == EARLIER_MODEL and values.size >= MIN_APPEARANCE
+        if self.appearance is None and has_appearance and isinstance(self.backend, str):
+            values = replace(values, appearance=_EARLIER_APPEARANCE[self.quality])
+        is_other_model = values.model != DEFAULT_MODEL
         has_own_stream = is_other_model or not isinstance(self.backend, str) or given.keys() & _STREAM_OPTIONS
         if self.tracking is None and values.passes == 3:
             values = replace(values, tracking=values.tracking or QualityPreset.tracking)
@@ -340,7 +358,7 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
     )
     fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
     names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
-    commercial: bool = option(False, "use only weights that allow paid work")
+    commercial: bool = option(False, "refuse weights and projects that rule out paid work")
     _: KW_ONLY
     invert: bool = option(False, "keep the surroundings in place of the object")
     behind: str | Path | None = option(  # noqa: RUF009
@@ -356,31 +374,28 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        if not self.commercial:
-            return
-        for name, allowed in _COMMERCIAL_VALUES.items():
-            if (value := getattr(self, name)) not in (None, *allowed):
-                shown = value if isinstance(value, (str, Path, int)) else type(value).__name__
-                raise ArgumentError(name, shown, "needs weights that commercial=True rules out; leave one out")
+        if self.commercial and (self.preset_values.model != DEFAULT_MODEL or self.appearance):
+            name, value = next((name, value) for name in _WEIGHT_OPTIONS if (value := getattr(self, name)))
+            shown = value if isinstance(value, (str, Path, int)) else type(value).__name__
+            raise ArgumentError(name, shown, "needs weights that commercial=True rules out; leave one out")
 
     @property
     def preset_values(self) -> QualityPreset:
-        """Values of the preset options; names need the tracker, and `commercial` has networks of its own."""
+        """Values of the preset options; names need the tracker."""
         values = super().preset_values
         if self.uses_detector or self.may_name:
             values = replace(values, tracking=values.tracking or QualityPreset.tracking)
-        return replace(values, model=FREE_MODEL, appearance=0) if self.commercial else values
+        return values
 
-    def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
-        """Return the values of the options that another group has too; `commercial` chooses its networks itself."""
-        values = super().as_dict(group)
-        return values | {
-            name: getattr(self, name) for name in ("model", "detail") if self.commercial and name in values
-        }
+    @property
+    def has_free_weights(self) -> bool:
+        """Whether all weights are known to allow paid work; those of a user's own model are not."""
+        preset = self.preset_values
+        return preset.model == DEFAULT_MODEL and isinstance(self.backend, str) and not preset.non_commercial_weights
 
     def for_commercial_use(self) -> VideoOptions:
         """Return the options with `commercial`, and without those that it rules out."""
-        unset: dict[str, Any] = dict.fromkeys(_COMMERCIAL_VALUES)
+        unset: dict[str, Any] = {} if self.has_free_weights else dict.fromkeys(_WEIGHT_OPTIONS)
         return replace(self, commercial=True, **unset)
 
     @property

@@ -11,6 +11,7 @@ from isomer.errors import InputError
 from isomer.formats import StoredFormat, made_later
 from isomer.option_group import OptionGroup, get_options
 from isomer.options import QualityPreset, SegmenterOptions, VideoOptions
+from isomer.weights import EARLIER_MODEL
 
 AnyOptions = TypeVar("AnyOptions", bound=VideoOptions)
 
@@ -43,6 +44,11 @@ def output_settings(options: VideoOptions, group: type[OptionGroup], without: Co
     }
 
 
+def is_same_setting(stored: Mapping[str, object], key: str, value: object) -> bool:
+    """Whether a file's settings agree with a value. With `commercial`, versions up to 0.4.0 named no model."""
+    return key not in stored or stored[key] == value or (key == "model" and stored[key] is None)
+
+
 def option_name(key: str) -> str:
     """Return the name of the option with this key in the files."""
     return next((name for name, other_key in _KEYS.items() if other_key == key), key)
@@ -69,13 +75,15 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
+    if options.model is None and settings.get("model") == EARLIER_MODEL and not options.commercial:
+        earlier["model"] = EARLIER_MODEL
     if options.tracking is None and "tracking" not in settings:  # only `best` and `commercial` had the tracker
         earlier["tracking"] = QualityPreset.tracking if settings.get("passes") == 3 or options.commercial else 0
         earlier |= {"passes": 1} if options.commercial else {}
     if options.detail is None and settings.get("detail", 0) == 0:  # earlier versions had none in any preset
         earlier["detail"] = 0
-    has_appearance = options.preset_values.appearance and options.preset_values.passes == 1
-    if options.appearance is None and has_appearance and not settings.get("appearance"):
+    preset = replace(options, **earlier).preset_values
+    if options.appearance is None and preset.appearance and preset.passes == 1 and not settings.get("appearance"):
         earlier["appearance"] = 0
     if (
         options.key_interval is None

@@ -99,12 +99,13 @@ def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
 @pytest.mark.parametrize(
     ("words", "remedies"),
     [
-        ("clip.mp4", ["add --commercial", "--quality best", "isomer objects clip.mp4"]),
-        ("clip.mp4 --quality best", ["add --commercial", "isomer objects clip.mp4"]),
-        ("clip.mp4 --keep 1", ["add --commercial", "--quality best"]),
-        ("clip.mp4 --at 0.3,0.7@0", ["add --commercial"]),
-        ("clip.mp4 --commercial", ["--quality best", "isomer objects clip.mp4 --commercial"]),
-        ("clip.mp4 --model isomer_dinov2 --at 0.3,0.7@0", []),
+        ("clip.mp4", ["--quality best", "isomer objects clip.mp4"]),
+        ("clip.mp4 --quality best", ["isomer objects clip.mp4"]),
+        ("clip.mp4 --keep 1", ["--quality best"]),
+        ("clip.mp4 --at 0.3,0.7@0", []),
+        ("clip.mp4 --at 0.3,0.7@0 --model isomer_mobilenet_v2", ["isomer_mobilenet_v2: for non-commercial use"]),
+        ("clip.mp4 --at 0.3,0.7@0 --detail 256", ["isomer_efficientnet_lite0, detail, appearance: for non-commercial"]),
+        ("clip.mp4 --at 0.3,0.7@0 --model isomer_dinov2 --detail 256", []),
         ("clip.isomer.json", ["isomer correct clip.isomer.json --add"]),
     ],
 )

@@ -174,10 +174,16 @@ def test_options_that_need_other_weights_are_refused_by_name(option, capsys):
 def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network, monkeypatch):
     monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
     assert run("objects clip --size 64 -o clip.isomer.json") == 0
-    with pytest.raises(ArgumentError, match="commercial: the project was made without it"):
-        segment_video("clip.isomer.json", commercial=True)
     with pytest.raises(ArgumentError, match="keep: the project has no names"):
         segment_video("clip.isomer.json", keep=["dog"])
+
+
+def test_a_project_allows_commercial_use_if_its_weights_do(color_network):
+    assert run("objects clip --size 64 -o free.isomer.json") == 0
+    assert segment_video("free.isomer.json", commercial=True).frames == len(FRAMES)
+    assert run("objects clip --size 64 --model isomer_mobilenet_v2 -o other.isomer.json") == 0
+    with pytest.raises(ArgumentError, match="commercial: the project was made with non-commercial"):
+        segment_video("other.isomer.json", commercial=True)
 
 
 @pytest.mark.parametrize(("options", "ids"), [({"commercial": True}, [1, 2, 3, 4]), ({"keep": ["dog"]}, [DOG])])

@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 
 from isomer import Segmenter
+from isomer.masks import iou
 from isomer.metrics import RegionSimilarity
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
@@ -27,3 +28,15 @@ def test_default_weights_find_a_drawn_moving_object() -> None:
 def test_bundled_weights_have_a_model_card_and_are_small(weights: Path) -> None:
     assert weights.with_suffix(".md").read_text().startswith(f"# {weights.stem}\n")
     assert weights.stat().st_size <= 24e6
+
+
+@pytest.mark.parametrize("grain", [0, 50])
+def test_default_weights_find_a_plain_square_that_moves(grain: int) -> None:
+    """Photographs alone teach a network that nothing plain is an object."""
+    background = 60 + np.random.default_rng(0).integers(0, grain + 1, (180, 320, 3), np.uint8)
+    masks = np.zeros((4, 180, 320), bool)
+    for index, mask in enumerate(masks):
+        mask[60:120, 60 + 6 * index : 120 + 6 * index] = True
+    images = [np.where(mask[..., None], np.uint8([220, 60, 40]), background) for mask in masks]
+    for frame, mask in zip(Segmenter(quality="fast")(images), masks, strict=True):
+        assert iou(frame.mask(), mask) > 0.8

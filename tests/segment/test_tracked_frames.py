@@ -261,10 +261,11 @@ def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path
     assert (preset.views, preset.passes, preset.precision, bool(preset.tracking)) == (*stored, stored[1] == 3)
 
 
-@pytest.mark.parametrize(("stored", "side"), [({}, 0), ({"tracking": 448}, 448)])
+@pytest.mark.parametrize(("stored", "side"), [({}, 0), (BatchOptions().output_settings(), 448)])
 def test_a_run_that_began_without_tracking_goes_on_without_it(stored, side, tmp_path):
     settings = {"model": "isomer_efficientnet_lite0", "passes": 1, "detail": 256, "appearance": 256} | stored
-    assert resume_options(VideoOptions(), settings, tmp_path, BATCH_MANIFEST).preset_values.tracking == side
+    preset = resume_options(BatchOptions(), settings, tmp_path, BATCH_MANIFEST).preset_values
+    assert (preset.tracking, preset.model, preset.appearance) == (side, settings["model"], settings["appearance"])
 
 
 @pytest.mark.parametrize("quality", ["fast", "default", "best"])

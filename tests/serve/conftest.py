@@ -79,7 +79,7 @@ def start(tmp_path: Path) -> Iterator[Start]:
         session: Callable[..., Any] = open_color_session,
         **limits: int,
     ) -> TestClient:
-        queue = JobQueue(folder, Limits(**limits), VideoOptions(size=64), segment, session)
+        queue = JobQueue(folder, Limits(**limits), VideoOptions(size=256), segment, session)
         client = TestClient(create_app(queue, token=token), base_url="http://localhost")
         clients.append(client)
         return client.__enter__()

@@ -265,21 +265,17 @@ def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: 
         assert browser.find_element("id", "reason").text.startswith("quality best")
 
 
-def test_the_page_asks_once_about_paid_work_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
+def test_the_page_states_the_terms_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
     with Server(tmp_path / "jobs", stand_ins.segment_with_names) as server:
         browser.get(server.address)
         until(browser, "document.querySelector('[name=quality]')")
         browser.find_element("css selector", "#start [data-terms]").click()
         assert "Apache-2.0 yes" in " ".join(browser.find_element("id", "weights").text.split())
-        browser.execute_script(
-            "document.getElementById('terms').close(); document.getElementById('commercial').click()"
-        )
+        browser.execute_script("document.getElementById('terms').close(); document.getElementById('names').click()")
         choose_video(browser, clip)
         assert until(browser, "document.querySelector('#objects-found button')?.textContent") == "Kite 1"
-        assert read_job(browser)["warning"] == "names=False commercial=True"
-        assert browser.find_element("id", "use").text == "Made with weights that allow commercial use."
-        browser.get(server.address)
-        until(browser, "document.getElementById('commercial').checked")
+        assert read_job(browser)["warning"] == "names=True commercial=False"
+        assert browser.find_element("id", "use").text == "Made with weights that allow paid work."
 
 
 def test_controls_start_with_the_options_of_the_server(browser: Any, clip: Path, tmp_path: Path) -> None:

@@ -61,7 +61,7 @@ def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     assert jobs[0]["state"] == "done", jobs[0]["error"]
     assert jobs[1]["error"] == "crop=100,0,96,64: must be inside the frame, which has 192x128 pixels"
     masks = unzip(client.get(f"/v1/jobs/{jobs[0]['id']}/results/masks").content)
-    options = {"formats": ["masks"], "size": 64, "crop": "8,0,96,64"}
+    options = {"formats": ["masks"], "size": 256, "crop": "8,0,96,64"}
     expected = as_files(segment_video(clip, tmp_path / "masks", **options))
     assert masks == expected
     assert all(gray(data).any() for data in masks.values())

@@ -41,7 +41,7 @@ from isomer.serve.options import Limits
 
 @pytest.fixture(scope="module")
 def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestClient]:
-    queue = JobQueue(tmp_path_factory.mktemp("server") / "jobs", Limits(), VideoOptions(size=64))
+    queue = JobQueue(tmp_path_factory.mktemp("server") / "jobs", Limits(), VideoOptions(size=256))
     with TestClient(create_app(queue), base_url="http://localhost") as client:
         yield client
 
@@ -56,7 +56,7 @@ def expected(clip: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, 
     """Probability PNGs by name, as the command line writes them of a project."""
     folder = tmp_path_factory.mktemp("expected")
     project = folder / "square.isomer.json"
-    find_objects(clip, VideoOptions(size=64), project)
+    find_objects(clip, VideoOptions(size=256), project)
     return as_files(segment_video(project, folder / "maps", formats=["probabilities"]))
 
 
@@ -89,7 +89,7 @@ def test_probabilities_match_segment_video(
     assert response.headers["content-type"] == "application/zip"
     assert response.headers["content-disposition"] == 'attachment; filename="square_probabilities.zip"'
     assert unzip(response.content) == expected
-    assert as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=64)) == expected
+    assert as_files(segment_video(clip, tmp_path / "maps", formats=["probabilities"], size=256)) == expected
 
 
 @pytest.mark.parametrize(("threshold", "rounded"), [(0.3, 0.3), (0.496, 0.5)])
@@ -112,7 +112,7 @@ def test_objects_are_tracked_in_the_stored_maps(
         for tracks_objects in (True, False)
     )
     project = tmp_path / "square.isomer.json"
-    find_objects(clip, VideoOptions(size=64), project)
+    find_objects(clip, VideoOptions(size=256), project)
     summary = segment_video(project, tmp_path / "apart", formats=["palette"], objects=True, threshold=0.3)
     assert tracked_files == as_files(summary)
     for name, png in expected.items():

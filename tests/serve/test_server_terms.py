@@ -13,9 +13,11 @@ from isomer.options import VideoOptions
 from isomer.serve.options import Limits
 
 
-def start_commercial(folder: Path) -> TestClient:
-    queue = JobQueue(folder, Limits(), VideoOptions(commercial=True), stand_ins.segment_with_names)
-    return TestClient(create_app(queue), base_url="http://localhost")
+def start_with(options: VideoOptions, folder: Path, task=stand_ins.segment_with_names) -> TestClient:
+    return TestClient(create_app(JobQueue(folder, Limits(), options, task)), base_url="http://localhost")
+
+
+COMMERCIAL, RESTRICTED = VideoOptions(commercial=True), VideoOptions(model="isomer_mobilenet_v2")
 
 
 @pytest.mark.parametrize("option", [None, "names", "commercial"])
@@ -36,18 +38,26 @@ def test_a_commercial_server_has_only_commercial_jobs_and_projects(start: Start,
         job = wait(client, client.post("/v1/jobs?commercial=false", files=video).json())
         return client.get(f"/v1/jobs/{job['id']}/project").content
 
-    other = start(stand_ins.segment_with_names)
-    with start_commercial(tmp_path / "commercial") as client:
-        project = create_project(client)
-        assert json.loads(unzip(project)["square.isomer.json"])["commercial"] is True
+    with start_with(COMMERCIAL, tmp_path / "one") as client, start_with(RESTRICTED, tmp_path / "other") as other:
+        for project in create_project(client), create_project(start(stand_ins.segment_with_names)):
+            assert json.loads(unzip(project)["square.isomer.json"])["commercial"] is True
+            job = other.post("/v1/jobs", files=video | {"project": ("project.zip", project)}).json()
+            assert job["commercial"] is job["free_weights"] is True
         files = video | {"project": ("project.zip", create_project(other))}
         for response in client.post("/v1/jobs", files=files), other.post("/v1/jobs?commercial=true", files=files):
             assert (response.status_code, response.json()["detail"][:31]) == (422, "project: not for commercial use")
-    assert other.post("/v1/jobs", files=video | {"project": ("project.zip", project)}).json()["commercial"] is True
+
+
+def test_a_commercial_server_takes_over_the_jobs_of_the_default(clip: Path, tmp_path: Path) -> None:
+    with start_with(VideoOptions(), tmp_path / "jobs") as client:
+        job = wait(client, submit(client, clip))
+    assert (job["commercial"], job["free_weights"]) == (False, True)
+    with start_with(COMMERCIAL, tmp_path / "jobs") as client:
+        assert client.get(f"/v1/jobs/{job['id']}/results/masks").status_code == 200
 
 
 def test_a_commercial_server_runs_no_other_weights_for_earlier_jobs(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.held)
+    client = start_with(RESTRICTED, tmp_path / "jobs", stand_ins.held).__enter__()
     stand_ins.release(tmp_path / "jobs")
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
     files = {"video": clip.read_bytes(), "project": client.get(f"{address}/project").content}
@@ -55,7 +65,7 @@ def test_a_commercial_server_runs_no_other_weights_for_earlier_jobs(start: Start
     unfinished, imported = submit(client, clip), client.post("/v1/jobs", files=files).json()
     client.__exit__(None, None, None)
 
-    with start_commercial(tmp_path / "jobs") as client:
+    with start_with(COMMERCIAL, tmp_path / "jobs") as client:
         job = wait(client, unfinished)
         assert (job["commercial"], job["warning"]) == (True, "names=False commercial=True")
         assert wait(client, imported)["error"].startswith("job: not for commercial use")

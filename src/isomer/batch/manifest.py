@@ -14,7 +14,7 @@ from isomer.batch.inputs import Video
 from isomer.errors import InputError
 from isomer.files import atomic_path
 from isomer.formats import BATCH_MANIFEST, made_later
-from isomer.output_settings import option_name
+from isomer.output_settings import is_same_setting, option_name
 
 _KINDS: dict[str, tuple[type, ...]] = {
     **dict.fromkeys(("modified", "frames", "deaths"), (int,)),
@@ -67,10 +67,10 @@ class Manifest:
             {"commercial": False, "names": False} | self._settings if self._settings else {}
         )  # which were added later
         for key, value in sorted(settings.items(), key=lambda item: item[0] != "commercial"):  # it changes others
-            if (earlier := stored.get(key, value)) != value:
+            if not is_same_setting(stored, key, value):
                 raise InputError(
-                    f"{path.parent}: contains a batch with {option_name(key)}={_spell(earlier)}, not {_spell(value)}; "
-                    "use another folder"
+                    f"{path.parent}: contains a batch with {option_name(key)}={_spell(stored[key])}, "
+                    f"not {_spell(value)}; use another folder"
                 )
         self._settings |= settings
         self._saved = 0.0

@@ -17,7 +17,6 @@ from isomer.errors import InputError, printable
 from isomer.option_group import Option, OptionGroup, get_options
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.serve.options import Limits
-from isomer.weights import NETWORKS
 
 _Group = TypeVar("_Group", bound=OptionGroup)
 
@@ -41,7 +40,7 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
 
 _LIMITS = "Limits"  # title of the limits of a server in the help
 
-_MAIN_OPTIONS = {"formats", "start", "end", "keep", "commercial", "edges", "background", "invert", "quality"}
+_MAIN_OPTIONS = {"formats", "start", "end", "keep", "edges", "background", "invert", "quality"}
 """Options of a video in the short help; --help-all has the others too."""
 
 _TEXTS = {
@@ -271,11 +270,8 @@ def print_next_step(arguments: argparse.Namespace, text: str, *command: object) 
 
 def mention_terms(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Say that a run uses non-commercial weights, if it does."""
-    preset = options.preset_values
-    model = NETWORKS.get(str(preset.model))  # a user's file has terms of its own
-    has_model = model is not None and not model.license.allows_commercial_use
-    if not options.commercial and (has_model or preset.detail or preset.appearance):
-        print_next_step(arguments, "these weights are for non-commercial use; for paid work, add --commercial")
+    if names := options.preset_values.non_commercial_weights:
+        print_next_step(arguments, f"{', '.join(names)}: for non-commercial use only; the default allows paid work")
 
 
 def add_config_arguments(parser: argparse.ArgumentParser) -> None:

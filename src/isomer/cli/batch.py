@@ -19,6 +19,7 @@ from isomer.cli._arguments import (
     print_result,
     spell_options,
 )
+from isomer.options import VideoOptions
 
 if TYPE_CHECKING:
     from isomer.batch import VideoRecord
@@ -49,6 +50,7 @@ def run(arguments: argparse.Namespace) -> int:
     from contextlib import ExitStack
 
     from isomer.batch import BatchOptions, Resources, VideoState, segment_batch
+    from isomer.batch.manifest import read_settings
     from isomer.progress import Progress
 
     options, bar = parse_options(BatchOptions, arguments), None
@@ -80,5 +82,6 @@ def run(arguments: argparse.Namespace) -> int:
         f"{summary.failed} failed; see {arguments.out / summary.manifest.name}",
         **vars(summary),
     )
-    mention_terms(arguments, options)
+    stored = read_settings(summary.manifest)  # a batch of an earlier version goes on with its own weights
+    mention_terms(arguments, VideoOptions(**{name: stored.get(name) for name in ("model", "detail", "appearance")}))
     return 1 if summary.failed else 0

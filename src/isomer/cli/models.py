@@ -7,8 +7,7 @@ from __future__ import annotations
 
 import argparse
 
-from isomer.options import FREE_MODEL, QualityPreset
-from isomer.weights import NETWORKS
+from isomer.weights import DEFAULT_MODEL, NETWORKS
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -32,10 +31,9 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.name:
         print(model_card(arguments.name), end="")
         return 0
-    roles = {QualityPreset.model: ", the default", FREE_MODEL: ", that of --commercial"}
     for name in list_models():
         weights = "weights come with the package" if has_weights(name) else "give it weights of your own"
-        print(f"{name:26} {weights}{roles.get(name, '')}")
+        print(f"{name:26} {weights}{', the default' * (name == DEFAULT_MODEL)}")
     print(f"\n{'weights':26} {'purpose':24} {'commercial use':15} license")
     for spec in NETWORKS.values():
         is_allowed = "yes" if spec.license.allows_commercial_use else "no"

@@ -47,8 +47,7 @@ def run(arguments: argparse.Namespace) -> int:
     earlier = read_settings(arguments.out)
     if earlier:
         options = resume_options(options, earlier, arguments.out / SETTINGS, PREDICTIONS, ["weights"])
-    # With `commercial`, 0.4.0 had no main network, and its folders have to resume.
-    weights = None if options.commercial else find_checkpoint(str(options.preset_values.model))
+    weights = find_checkpoint(str(options.preset_values.model))
     settings = output_settings(options, SegmenterOptions, ("ahead", "quality"))  # which do not change the maps
     choice = {
         name: value for name in ("keep", "drop", "commercial") if (value := getattr(options, name)) or name in earlier

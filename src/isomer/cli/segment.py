@@ -110,5 +110,4 @@ def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> Non
         if options.quality != "best" and options.passes is None:
             print_next_step(arguments, "parts missing? add --quality best, which takes several times as long")
         if not (options.needs_tracking or is_input_pipe(arguments.input)):
-            terms = ["--commercial"] if options.commercial else []
-            print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input, *terms)
+            print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)

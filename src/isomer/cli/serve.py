@@ -10,7 +10,7 @@ import argparse
 import os
 from pathlib import Path
 
-from isomer.cli._arguments import add_options, add_server_options, parse_options
+from isomer.cli._arguments import add_options, add_server_options, mention_terms, parse_options
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits, ServerOptions
 
@@ -39,7 +39,9 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.serve.server import serve
 
     server, limits = parse_options(ServerOptions, arguments), parse_options(Limits, arguments)
-    serve(arguments.data, server, limits, parse_options(VideoOptions, arguments), token=_token(arguments.token_file))
+    options, token = parse_options(VideoOptions, arguments), _token(arguments.token_file)
+    mention_terms(arguments, options)
+    serve(arguments.data, server, limits, options, token=token)
     return 0
 
 

@@ -34,12 +34,12 @@ class DetailRefiner:
     Args:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.
         runtime: Backend, device and precision.
+        name: Name of the weights.
     """
 
-    def __init__(self, size: int, runtime: Runtime = Runtime()) -> None:
+    def __init__(self, size: int, runtime: Runtime = Runtime(), name: str = "free_detail") -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
         threads = max(usable_cores() // 2, 1)  # the other stages need the rest
-        name = "free_detail" if runtime.commercial else "detail"
         self._network = load_network(name, runtime, threads=threads) if size else None
 
     @property

@@ -19,6 +19,7 @@ from isomer.media.images.files import read_gray
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.stream import write_frames
 from isomer.options import VideoOptions
+from isomer.output_settings import is_same_setting
 from isomer.pipeline.segmenter import Segmenter
 
 SETTINGS = "predictions.json"
@@ -58,7 +59,7 @@ def check_dataset(
     if output.exists() and not output.is_dir():
         raise InputError(f"{output}: is a file, not a folder; use another name")
     stated = read_settings(output)
-    if any(stated.get(name, value) != value for name, value in settings.items()):
+    if not all(is_same_setting(stated, name, value) for name, value in settings.items()):
         raise other_settings(output)
     return folders
 

@@ -58,5 +58,6 @@ def find_objects(
         if sheet is not None:
             write_image(sheet, contact_sheet(results.objects, frames))
         if out is not None:
-            save_project(Path(out), results, frames, options)
+            with_terms = options.for_commercial_use() if options.has_free_weights else options
+            save_project(Path(out), results, frames, with_terms)
         return results.objects.objects

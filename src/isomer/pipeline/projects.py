@@ -41,6 +41,7 @@ from isomer.results.project import (
 )
 from isomer.results.project_video import is_same_video
 from isomer.spool import Spool, probability_to_uint8
+from isomer.weights import EARLIER_MODEL
 
 # These options do not change the stored results: they choose the hardware, or edges, which are refined again.
 _CHANGEABLE = ("backend", "device", "batch", "ahead", "edges")
@@ -196,17 +197,18 @@ def create_project_from_masks(
 
 def refuse_other_results(options: VideoOptions, project: Project, names: Sequence[str]) -> None:
     """Raise an error if an option of these names has neither its default nor the value of the project."""
-    groups = options, VideoOptions(commercial=options.commercial), project.options
-    values, defaults, stored = (group.as_dict(VideoOptions) for group in groups)
+    earlier_defaults = VideoOptions(model=EARLIER_MODEL)  # a project does not state which version has made it
+    allowed = [group.as_dict(VideoOptions) for group in (VideoOptions(), earlier_defaults, project.options)]
     for name in names:
-        if values[name] not in (defaults[name], stored[name]):
-            raise ArgumentError(name, values[name], "cannot change in a project file; leave it out")
+        value = getattr(options, name)
+        if value != getattr(VideoOptions, name) and all(value != values[name] for values in allowed):
+            raise ArgumentError(name, value, "cannot change in a project file; leave it out")
 
 
 def _check_weights(options: VideoOptions, project: Project) -> None:
     """Raise an error if the options ask for names or terms that the stored results lack."""
     if options.commercial and not project.options.commercial:
-        problem = "the project was made without it; create it again with isomer objects --commercial"
+        problem = "the project was made with non-commercial or unknown weights; create it again with isomer objects"
         raise ArgumentError("commercial", "", problem)
     has_names = project.options.uses_detector or any(obj.name for obj in project.objects)
     if options.uses_detector and not has_names:

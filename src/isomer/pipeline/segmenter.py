@@ -46,7 +46,7 @@ class Segmenter:
         keep: Objects to keep in place of the main one: names such as `"dog"`, IDs, points or rules.
         drop: Objects to leave out; values as for `keep`.
         names: Whether frames get the `labels` and `names` of their objects; it downloads a detector once.
-        commercial: Whether to use only weights that allow paid work.
+        commercial: Whether to refuse weights that rule out paid work; the default ones allow it.
 
     Raises:
         InputError: The model or the device does not exist, an option is invalid, or this process is a fork of one with

@@ -16,15 +16,15 @@ from torch.export import Dim
 from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
 from isomer.model.encoders.dinov2 import WIDTH
 from isomer.model.encoders.frozen import CELL
-from isomer.options import FREE_MODEL
 from isomer.recipes.arguments import run_recipe
 from isomer.runtime.conversion import export_onnx, share_weights, store_as_float16, write_onnx
 from isomer.runtime.uint8_network import Uint8Network
+from isomer.weights import DEFAULT_MODEL
 
 
 def export_fusion(checkpoint: Path, folder: Path) -> None:
     """Write both files to a folder."""
-    weights = folder / f"{FREE_MODEL}.safetensors"
+    weights = folder / f"{DEFAULT_MODEL}.safetensors"
     save_model(load_checkpoint(checkpoint), weights, read_metadata(checkpoint), half=True)
     network = load_checkpoint(weights)
     sides = {axis: Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
@@ -38,7 +38,7 @@ def export_fusion(checkpoint: Path, folder: Path) -> None:
     model = export_onnx(Uint8Network(network).eval(), inputs, (pixels, pixels, cells), "probabilities").model_proto
     store_as_float16(model)
     share_weights(model, weights)
-    write_onnx(model, folder / f"{FREE_MODEL}_fusion.onnx")
+    write_onnx(model, folder / f"{DEFAULT_MODEL}_fusion.onnx")
 
 
 def main() -> None:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from isomer.errors import ArgumentError, how_to_install, require
 from isomer.model.weights import find_int8_graph
 from isomer.option_group import get_options
-from isomer.options import FREE_MODEL, SegmenterOptions
+from isomer.options import SegmenterOptions
 from isomer.runtime.backend import Backend
 from isomer.runtime.devices import (
     ONNX_DEVICES,
@@ -22,6 +22,7 @@ from isomer.runtime.devices import (
     list_onnx_devices,
     list_openvino_devices,
 )
+from isomer.weights import DEFAULT_MODEL
 
 if TYPE_CHECKING:
     import numpy as np
@@ -80,7 +81,7 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
         choices = " or ".join(["cpu", *devices])
         problem = f"not available in {runtime.backend} here; use {choices}, or another backend"
         raise ArgumentError("device", runtime.device, problem)
-    if model == FREE_MODEL:
+    if model == DEFAULT_MODEL:
         from isomer.runtime.shared_dinov2 import SharedDinov2Backend
 
         return SharedDinov2Backend(runtime, threads)

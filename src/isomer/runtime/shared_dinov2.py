@@ -8,10 +8,10 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.options import FREE_MODEL
 from isomer.runtime.backend import Backend
 from isomer.runtime.devices import Runtime
 from isomer.runtime.network import NetworkFunction, load_network
+from isomer.weights import DEFAULT_MODEL
 
 _CELL, _PATCH = 16, 14  # stride of the features in the network's input, and in that of DINOv2
 
@@ -29,7 +29,7 @@ class SharedDinov2Backend(Backend):
     stride, workers = 2 * _CELL, 1
 
     def __init__(self, runtime: Runtime, threads: int | None = None) -> None:
-        self._dinov2, self._fuse = (load_network(name, runtime, threads=threads) for name in ("dinov2", FREE_MODEL))
+        self._dinov2, self._fuse = (load_network(name, runtime, threads=threads) for name in ("dinov2", DEFAULT_MODEL))
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
         """See `Backend`."""

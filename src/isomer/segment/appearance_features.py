@@ -13,7 +13,6 @@ from isomer.flow.warp import warp_backward
 from isomer.masks import Logits, Probability
 from isomer.networks.appearance import create_details
 from isomer.networks.dinov2 import Dinov2
-from isomer.options import QualityPreset
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import load_network
@@ -23,7 +22,7 @@ AppearanceFunction = Callable[[NDArray[np.uint8], NDArray[np.uint8]], Logits]
 """Function from an RGB image and its flow image, both uint8 [H, W, 3], to logits of the main object, of any size."""
 
 
-def load_appearance_network(runtime: Runtime = Runtime(), size: int = QualityPreset.appearance) -> AppearanceFunction:
+def load_appearance_network(runtime: Runtime = Runtime(), size: int = 256) -> AppearanceFunction:
     """Load the network for inputs of about `size`² pixels; raises MissingPackageError without the backend."""
     threads = max(usable_cores() // 2, 1)
     run, describe = load_network("appearance", runtime, threads=threads), Dinov2(runtime, threads)

@@ -16,6 +16,7 @@ from isomer.masks import Probability, find_outline
 from isomer.media import Frame
 from isomer.objects.detail import DetailRefiner, KnownMap
 from isomer.segment import memory
+from isomer.segment.faint_objects import add_faint_objects
 from isomer.segment.key_frames import FrameMaps, KeyFrame
 from isomer.segment.main_object import keep_main_object
 from isomer.spool import probability_to_uint8
@@ -32,6 +33,7 @@ def fill_frames(
     refiner: DetailRefiner,
     bystanders: bool,
     fetch: Callable[[Frame], Frame],
+    has_faint_bystanders: bool = False,
 ) -> Iterator[FrameMaps]:
     """Yield the maps of all frames.
 
@@ -42,12 +44,15 @@ def fill_frames(
         refiner: Adds the detail.
         bystanders: Whether the map of all objects is needed too.
         fetch: Returns a frame with its full image.
+        has_faint_bystanders: Whether the maps have only a trace of them.
     """
     before: list[_KeyMap] = []  # of the main object, and of all objects if that differs
-    for key_frame, everything in key_frames:
+    for key_frame, probability in key_frames:
         frame, interval, (*flows, key_flow) = fetch(key_frame.frame), key_frame.interval, key_frame.flows
         neighbors = [link for link in (key_frame.to_next, interval and interval.backward) if link]
-        main = keep_main_object(everything)
+        main, everything = keep_main_object(probability), probability
+        if bystanders and has_faint_bystanders:
+            everything = add_faint_objects(everything)
         roughs = [main, everything] if bystanders and main is not everything else [main]
         after = []
         for index, rough in zip((0, -1), roughs, strict=False):

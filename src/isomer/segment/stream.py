@@ -32,6 +32,7 @@ from isomer.runtime.machine import usable_cores
 from isomer.segment.appearance_features import load_appearance_network
 from isomer.segment.cropping import WholeBackwardFlow, crop_frames, restore_maps
 from isomer.segment.edges import EdgeRefiner
+from isomer.segment.faint_objects import add_faint_objects
 from isomer.segment.fork_guard import check_process
 from isomer.segment.frame_maps import fill_frames
 from isomer.segment.frames import open_capture, validate_frames
@@ -83,7 +84,7 @@ class Stream:
         if preset.appearance:
             side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
             self._compute_appearance = load_appearance_network(runtime, side)
-        self._refiner = DetailRefiner(preset.detail, runtime)
+        self._refiner = DetailRefiner(preset.detail, runtime, preset.detail_network)
         self._sam = load_sam2(runtime) if preset.tracking else None
         is_best = preset.tracking > 0 and options.quality == "best"
         self._detect = try_detector(runtime, "quality best") if is_best else None
@@ -189,6 +190,8 @@ class Stream:
                 inputs, lambda: self._runner.predict([inputs])[0], backward if age else None, distance
             )
             neighbors = [backward] if backward else []
+            if objects and self._preset.has_faint_bystanders:
+                rough = add_faint_objects(rough)
             known = [(last, backward)] if backward and age and last is not None else []
             last = self._refiner(frame.decoded, rough if objects else keep_main_object(rough), neighbors, known)
             return last
@@ -229,7 +232,8 @@ class Stream:
                 key_frames = self._group(prepared, needs_flow)
                 if pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
                     key_frames = stages.prefetch(key_frames)
-                maps = fill_frames(stages.prefetch(self._run(key_frames, executor)), self._refiner, bystanders, fetch)
+                smoothed = stages.prefetch(self._run(key_frames, executor))
+                maps = fill_frames(smoothed, self._refiner, bystanders, fetch, self._preset.has_faint_bystanders)
             maps = self._restore(settle_maps(maps))
             yield from stages.prefetch(maps, min(self._ahead, 1) if pixels > LARGE_FRAME else 2 * self._ahead)
 

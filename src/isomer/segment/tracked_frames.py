@@ -21,6 +21,7 @@ from isomer.media import Frame, LabelMap
 from isomer.networks.sam2 import Sam2
 from isomer.objects.video_objects import tracking_size
 from isomer.options import QualityPreset
+from isomer.segment.faint_objects import add_faint_objects
 from isomer.segment.key_frames import FrameMaps
 from isomer.segment.main_object import keep_main_object
 from isomer.segment.network_input import PreparedFrame
@@ -89,7 +90,7 @@ def track_frames(
             yield FrameMaps(frame, empty, empty, None, empty if has_objects else None, starts_shot)
         else:
             tracking = tracking or _ShotTracking(
-                create_tracker, detail, preset.key_interval, identities, starts_shot, search, position
+                create_tracker, detail, preset, identities, starts_shot, search, position
             )
             yield from tracking.add(frame, propose_here, is_key)
         earlier = frame
@@ -107,12 +108,13 @@ class _ShotTracking:
         self,
         create_tracker: Callable[[HeldFrames], KeyFrameTracker],
         detail: TrackedDetail,
-        key_interval: int,
+        preset: QualityPreset,
         identities: Identities | None,
         starts_shot: bool,
         search: Search,
         start: int,
     ) -> None:
+        key_interval, self._has_faint_bystanders = preset.key_interval, preset.has_faint_bystanders
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
         self._detail, self._identities, self._starts_shot = detail, identities, starts_shot
         main = ObjectGroup(create_tracker(self._frames), keep_main_object, detect=search.detect)
@@ -168,8 +170,12 @@ class _ShotTracking:
     def _add_key(self) -> None:
         position, propose = self._last
         assert propose
-        for group in self._groups:
-            group.votes.add_key(position, propose)
+        main, *bystanders = self._groups
+        main.votes.add_key(position, propose)
+        for group in bystanders:
+            group.votes.add_key(
+                position, lambda: add_faint_objects(propose()) if self._has_faint_bystanders else propose()
+            )
 
     def _update(self, is_end: bool) -> None:
         """Track the objects into the new key frames; choose again when half of the frames that wait are new."""

@@ -132,7 +132,7 @@ class JobQueue:
                 folder.mkdir()
                 yield job, folder
                 stated = await self._check(job, tasks.check, folder) or {}
-                if job.commercial and not stated.get("commercial", True):
+                if job.commercial and not stated.get("free_weights", True):
                     raise InputError("project: not for commercial use; submit only the video")
                 vars(job).update(stated)
                 await asyncio.to_thread(self.store.measure, job)
@@ -216,11 +216,14 @@ class JobQueue:
         self.store.begin(job)
         rate = _Rate()
         try:
+            options = job.complete(self.options)
+            if not (self.store.path(job) / PROJECT_FILES).exists():  # which brings its masks and their terms
+                job.free_weights = options.has_free_weights
             segmented: tasks.JobSummary = await self._segmenting.run(
                 job,
                 self._task,
                 self.store.path(job),
-                replace(job.complete(self.options), names=job.names, objects=job.commercial or self.options.objects),
+                replace(options, names=job.names, objects=job.commercial or self.options.objects),
                 self.limits,
                 seconds=self.limits.job_seconds,
                 report=lambda done, total, progress=0.0: self.store.advance(job, done, total, progress, rate(done)),

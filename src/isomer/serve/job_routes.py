@@ -42,7 +42,7 @@ _UPLOAD = {
 QualityName = Enum("QualityName", {name: name for name in QUALITY_PRESETS}, type=str)  # type: ignore[misc]
 Quality = Annotated[QualityName, Query(description=get_options(VideoOptions)["quality"].description)]
 Names = Annotated[bool, Query(description="find the objects with the detector, and name them")]
-Commercial = Annotated[bool, Query(description="use only weights whose licenses allow commercial use")]
+Commercial = Annotated[bool, Query(description="refuse weights and projects that rule out commercial use")]
 Start = Annotated[float, Query(ge=0, allow_inf_nan=False, description="first second of the video to segment")]
 End = Annotated[float | None, Query(gt=0, allow_inf_nan=False, description="second to stop at (default: the end)")]
 FPS = Annotated[

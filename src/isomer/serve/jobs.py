@@ -86,7 +86,8 @@ class Job:
         progress: Done fraction of the segmentation, which may read the video several times; it only rises.
         settings: Any JSON object that a client has stored.
         names: Whether the detector finds and names the objects.
-        commercial: Whether only weights that allow commercial use are loaded.
+        commercial: Whether weights that rule out commercial use are refused.
+        free_weights: Whether its masks were made with weights that allow commercial use.
     """
 
     id: str = field(default_factory=lambda: secrets.token_urlsafe(16))
@@ -114,6 +115,7 @@ class Job:
     settings: dict[str, Any] = field(default_factory=dict)
     names: bool = False
     commercial: bool = False
+    free_weights: bool = False
 
     def to_dict(self) -> dict[str, Any]:
         """Return the job as in its record and the API; the names of the fields are keys there, and never change."""
@@ -127,6 +129,7 @@ class Job:
     def from_dict(cls, content: Mapping[str, Any]) -> Job:
         """Create a job from the result of `to_dict`, perhaps that of an earlier version with fewer keys."""
         values = {"quality": cls.quality, "undone": [], "settings": {}, "names": False, "commercial": False, **content}
+        values.setdefault("free_weights", values["commercial"])
         values.setdefault("progress", float(values["state"] == JobState.done))
         values |= {"state": JobState(values["state"]), "corrections": _read_corrections(content)}
         return cls(**{key.name: values[key.name] for key in fields(cls)})
@@ -143,7 +146,7 @@ class Job:
 
     def check_terms(self, options: VideoOptions) -> None:
         """Raise an error if the options of the server rule out the weights of this job."""
-        if options.commercial and not self.commercial:
+        if options.commercial and not (self.commercial or self.free_weights):
             raise InputError("job: not for commercial use (--commercial of the server); submit the video again")
 
     def check_frame(self, index: int) -> None:

@@ -110,7 +110,9 @@ class OutputCache:
                 options = replace(options, background=VideoOptions.background)
             if not OUTPUT_FORMATS[kind].shows_layers:
                 options = replace(options, behind=None, outline=None)
-        elif kind != PROJECT:
+        elif kind == PROJECT:
+            options = options.for_commercial_use() if job.free_weights else options
+        else:
             edges = "map" if options.edges == "map" else VideoOptions.edges  # the preview has no matte
             options = replace(options, threshold=VideoOptions.threshold, edges=edges)
         return options

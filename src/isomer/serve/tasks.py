@@ -63,8 +63,10 @@ def load(options: VideoOptions, report: Report) -> None:
 
 def check(folder: Path, limits: Limits, report: Report) -> dict[str, Any]:
     """Check the upload of a job, and return the fields of the job that its header and its project state."""
+    terms = {}
     with shorten_paths(folder):
-        terms = {"commercial": check_project(folder, limits).commercial} if (folder / PROJECT_FILES).exists() else {}
+        if (folder / PROJECT_FILES).exists():
+            terms["commercial"] = terms["free_weights"] = check_project(folder, limits).commercial
         source = check_upload(folder, limits)
     width, height = source.size
     return {"frames_total": source.count, "width": width, "height": height, "fps": float(source.fps), **terms}

@@ -66,7 +66,7 @@ def outline_objects(
         logits = outline_box(close_up, _widen(box, free))
         if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
             continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
-        if coverage(free, (logits > 0) & ~taken) > TRACKING.min_support and coverage(taken, logits > 0) < _MAX_TAKEN:
+        if coverage(free, (logits > 0) & ~taken) > TRACKING.box_support and coverage(taken, logits > 0) < _MAX_TAKEN:
             objects.append(np.max([logits, *(outline_box(close_up, item) for item in ridden)], 0))
             free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
     for _ in range(TRACKING.max_objects):

@@ -48,6 +48,8 @@ class TrackingRules:
     # support from which on an object begins or returns, and below which it ends
     min_support: float = 0.6
     lost_support: float = 0.15
+    # support from which on the outline in a detector's box is taken; the box of a pet often has its owner too
+    box_support: float = 0.8
     # support from which on a thing begins that moves in front of another object
     held_support: float = 0.3
     # area from which on a region that no object explains may become one, and from which on it may in a few frames

@@ -9,6 +9,10 @@ from typing import NamedTuple
 BUNDLED_WEIGHTS = Path(__file__).parent
 """Folder of the weights in the package."""
 HUB = "https://huggingface.co"
+DEFAULT_MODEL = "isomer_dinov2"
+"""The main network, unless a user names another."""
+EARLIER_MODEL = "isomer_efficientnet_lite0"
+"""The main network up to version 0.4.0, which `detail` and `appearance` were trained for."""
 
 
 class License(NamedTuple):

@@ -14,7 +14,6 @@ from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
-from isomer.options import QualityPreset
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend
 from isomer.segment.appearance_features import add_logits, load_appearance_network
@@ -22,6 +21,7 @@ from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import warp_image
+from isomer.weights import EARLIER_MODEL
 
 _SIZES = (96, 128, 160, 192)  # of the network input for images, whose objects are larger than those of videos
 _APPEARANCE = 140  # size of the appearance network's input for images
@@ -47,7 +47,7 @@ class ImagePredictor:
     """
 
     def __init__(self, generator: np.random.Generator, model: str | None = None) -> None:
-        self._backend = create_backend(model or QualityPreset.model, precision="int8")
+        self._backend = create_backend(model or EARLIER_MODEL, precision="int8")
         self._compute_appearance = None if model else load_appearance_network(Runtime(precision="int8"), _APPEARANCE)
         self._flow, self._generator = DISFlow(), generator
 

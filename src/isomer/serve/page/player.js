@@ -64,7 +64,7 @@ export async function openPlayer(job, signal, onCancel) {
   const callbacks = { onFrame: showFrame, onPlaying: showPlaying, onState: showState, onEdit: saveSettings };
   current = new OpenJob({ job, dropped, signal, objects, timeline, edges, container: $("stage"), ...callbacks });
   $("player-name").textContent = $("player-name").title = job.name;
-  $("use").textContent = job.commercial ? "Made with weights that allow commercial use." : "Made with non-commercial weights.";
+  $("use").textContent = job.free_weights ? "Made with weights that allow paid work." : "Made with weights that may rule out paid work.";
   $("stage").style.setProperty("--aspect", job.width / job.height);
   $("stop-job").onclick = onCancel;
   $("sound").hidden = true;

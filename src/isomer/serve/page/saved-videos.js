@@ -1,21 +1,11 @@
 // The user's videos: their job IDs and settings, kept in this browser because only the demo lists its jobs.
 
 const KEY = `isomer:videos:${location.pathname}`;
-const PAID_KEY = "isomer:paid";
 const MAX_VIDEOS = 50;
 
 /** Return the videos, newest first: `id`, `name`, `quality`, `settings`, `framesPerSecond`. */
 export function listVideos() {
   return read(KEY) ?? [];
-}
-
-/** Return whether the user's work is paid, or null until they have said so. */
-export function readIsPaid() {
-  return read(PAID_KEY);
-}
-
-export function saveIsPaid(isPaid) {
-  store(PAID_KEY, isPaid);
 }
 
 export function findVideo(id) {

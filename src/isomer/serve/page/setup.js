@@ -2,7 +2,7 @@
 
 import { offerCrop, readCrop } from "./crop.js";
 import { formatDuration, formatPosition } from "./format-time.js";
-import { listVideos, readIsPaid, saveIsPaid } from "./saved-videos.js";
+import { listVideos } from "./saved-videos.js";
 import { showView } from "./views.js";
 
 const RELATIVE_TIME = { fast: 0.3, default: 1, best: 3 }; // measured: see Qualities in benchmarks/README.md
@@ -11,7 +11,7 @@ const FRAMES_PER_SECOND = 30; // of most videos; browsers do not tell that of a 
 const MIN_SECONDS = 0.5; // of a part
 const $ = (id) => document.getElementById(id);
 
-/** Offer the quality presets, names and terms as the server describes them. */
+/** Offer the quality presets and names as the server describes them. */
 export function offerChoices({ paths, components }) {
   const described = Object.fromEntries(paths["/v1/jobs"].post.parameters.map((parameter) => [parameter.name, parameter]));
   const { schema, description } = described.quality;
@@ -25,15 +25,6 @@ export function offerChoices({ paths, components }) {
   $("qualities").title = description;
   $("qualities").hidden = false;
   $("names").checked = described.names.schema.default;
-  askAboutPaidWork(described.commercial.schema.default);
-}
-
-/** The browser keeps the answer. A server for commercial use has no other jobs, so it does not ask. */
-function askAboutPaidWork(isAlwaysPaid) {
-  const answer = isAlwaysPaid ? true : readIsPaid();
-  if (answer !== null) $(answer ? "commercial" : "unpaid").checked = true;
-  $("unpaid").disabled = isAlwaysPaid;
-  $("paid").onchange = () => saveIsPaid($("commercial").checked);
 }
 
 /** Show a file with what can be chosen; `onBegin` receives the parameters of its upload. */
@@ -88,7 +79,7 @@ function offerRange(duration) {
 }
 
 function readParameters() {
-  const parameters = { names: $("names").checked, commercial: $("commercial").checked };
+  const parameters = { names: $("names").checked };
   const quality = document.querySelector("[name=quality]:checked")?.value;
   if (quality) parameters.quality = quality;
   const crop = $("setup-picture").hidden ? "" : readCrop($("setup-video"));
