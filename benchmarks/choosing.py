@@ -20,9 +20,9 @@ from numpy.typing import NDArray
 from isomer import Session
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
+from isomer.objects.geometry import depth_in
 from isomer.options import VideoOptions
 from isomer.pipeline.store import create_results
-from isomer.tracking.geometry import depth_in
 
 _MIN_DEPTH = 3  # pixels from the outline; nobody aims closer
 

@@ -24,15 +24,15 @@ from everyday import WHOLE
 
 from isomer import Session
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
+from isomer.editing.click_checks import CorrectionWarning
 from isomer.masks import Mask
 from isomer.media import FrameSource, open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
+from isomer.objects.geometry import depth_in
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps
 from isomer.pipeline.store import create_results
-from isomer.tracking.click_checks import CorrectionWarning
-from isomer.tracking.geometry import depth_in
 
 Masks = Mapping[int, Mask]
 """Masks by frame index."""

@@ -13,14 +13,13 @@ from pathlib import Path
 import numpy as np
 
 from isomer.flow.warp import resize_map
-from isomer.masks import iou
+from isomer.masks import iou, probability_from_uint8
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
 from isomer.options import VideoOptions
 from isomer.pipeline.store import fill_results, load_stream
 from isomer.results import Results
 from isomer.serve.doubt import choose_marks, estimate_doubt
-from isomer.spool import probability_from_uint8
 
 _WHOLE = 0.9  # J of a frame that needs no correction
 

@@ -34,7 +34,7 @@ from isomer.errors import InputError
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import EDGES
-from isomer.segment.edges import EdgeRefiner
+from isomer.stream.edge_refiner import EdgeRefiner
 
 Image = NDArray[np.uint8]
 Method = Callable[[Path], Iterator[Image]]

@@ -26,7 +26,7 @@ from options import Flicker
 from isomer.cli.main import main as run_command
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
-from isomer.tracking.rules import RULES, TRACKING
+from isomer.objects.rules import RULES, TRACKING
 
 Image = NDArray[np.uint8]
 Mask = NDArray[np.bool_]

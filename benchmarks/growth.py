@@ -22,7 +22,7 @@ import numpy as np
 from speed import measure_command
 
 from isomer.media import SegmentedFrame
-from isomer.objects.video_tracker import track_objects
+from isomer.objects.regions.video_tracker import track_objects
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
 

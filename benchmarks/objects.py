@@ -24,7 +24,7 @@ from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.media import Frame, LabelMap, SegmentedFrame, open_frames
 from isomer.media.images.files import read_gray, write_image
 from isomer.media.writing.overlay import draw_object_overlay
-from isomer.objects.video_tracker import track_objects
+from isomer.objects.regions.video_tracker import track_objects
 
 _IMAGE_SIZE = (960, 270)  # (width, height) in pixels
 _SIZE, _START, _END, _TOP = 0.6, 0.9, -0.5, 0.2

@@ -25,7 +25,7 @@ from isomer.flow import DISFlow
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity, TemporalStability
-from isomer.segment import memory
+from isomer.stream import map_memory
 
 ROWS: dict[str, dict[str, Any]] = {
     "default": {"tracking": None},
@@ -103,7 +103,7 @@ class Row:
         j, f, t = RegionSimilarity(), BoundaryAccuracy(), TemporalStability()
         self._flicker.begin()
         options = {"tracking": 0} | self._options
-        memory.RULES = memory.MemoryRules(**options.pop("rules", {}))
+        map_memory.RULES = map_memory.MemoryRules(**options.pop("rules", {}))
         segmenter = Segmenter(self._model, ahead=0, **options)  # no stage runs while a frame is scored
         source = open_frames(folder)
         segmenter.warm_up(*source.size)

@@ -17,9 +17,9 @@ import cv2
 from options import Row
 
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
-from isomer.files import atomic_path
 from isomer.model.weights import find_checkpoint
 from isomer.options import QUALITY_PRESETS
+from isomer.system.files import atomic_path
 from isomer.weights import BUNDLED_WEIGHTS
 
 

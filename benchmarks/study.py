@@ -26,9 +26,9 @@ from numpy.typing import NDArray
 from scipy import stats
 from torch.utils.data import Dataset
 
-from isomer.files import atomic_path
 from isomer.model.checkpoint import load_checkpoint
 from isomer.model.network import Isomer
+from isomer.system.files import atomic_path
 from isomer.training import loop
 from isomer.training.build import build_samples
 from isomer.training.config import TrainConfig, load_config

@@ -21,8 +21,8 @@ from isomer.masks import Logits, iou
 from isomer.media import open_frames
 from isomer.media.images.files import write_image
 from isomer.networks.sam2 import load_sam2
-from isomer.tracking.close_up import CERTAIN, CloseUp, place_window
-from isomer.tracking.geometry import box_around, cell_at, distance_to, draw_box
+from isomer.objects.geometry import box_around, cell_at, distance_to, draw_box
+from isomer.objects.tracking.close_up import CERTAIN, CloseUp, place_window
 
 
 def draw_thing(image: NDArray[np.uint8], percents: list[int]) -> Logits:

@@ -18,10 +18,10 @@ from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
 from isomer.networks.sam2 import SIDE, Features, Sam2
-from isomer.process_settings import let_idle_threads_sleep
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
+from isomer.system.process_settings import let_idle_threads_sleep
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 if TYPE_CHECKING:
@@ -145,7 +145,7 @@ def no_download() -> Iterator[None]:
 @pytest.fixture(autouse=True)
 def no_progress_lines(monkeypatch: pytest.MonkeyPatch) -> None:
     """Print no lines of progress, which a command on a slow machine adds to its messages."""
-    monkeypatch.setattr("isomer.progress.LINE_INTERVAL", math.inf)
+    monkeypatch.setattr("isomer.system.progress.LINE_INTERVAL", math.inf)
 
 
 @pytest.fixture(scope="session")
@@ -199,15 +199,15 @@ def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def color_network(monkeypatch: pytest.MonkeyPatch, color_sam: ColorSam) -> None:
     """Let commands and batches, which take no backend object, segment and track what is not gray."""
     undecided = np.zeros((16, 16), np.float32)
-    monkeypatch.setattr("isomer.segment.stream.create_backend", lambda *_, **__: ColorBackend())
-    monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: lambda *_: undecided)
+    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    monkeypatch.setattr("isomer.stream.stream_networks.load_appearance_network", lambda *_: lambda *_: undecided)
 
 
 @pytest.fixture
 def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
     """Track by colors instead of with SAM 2, which takes a second for each frame."""
     sam = ColorSam()
-    for module in "segment.stream", "tracking.session":
+    for module in "stream.stream_networks", "editing.workspace":
         monkeypatch.setattr(f"isomer.{module}.load_sam2", lambda _: sam)
     return sam
 
@@ -229,15 +229,11 @@ def shared_features() -> Iterator[None]:
 @pytest.fixture
 def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep the regions outside the main object, because random networks find regions everywhere."""
-    monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", lambda predictions: predictions)
+    monkeypatch.setattr("isomer.stream.interpolated_frames.keep_main_object", lambda predictions: predictions)
 
 
 @pytest.fixture
 def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
-    for name in (
-        "frame_maps.probability_to_uint8",
-        "key_frames.probability_from_uint8",
-        "edges.probability_from_uint8",
-    ):
-        monkeypatch.setattr(f"isomer.segment.{name}", lambda values: values)
+    for name in ("interpolated_frames.probability_to_uint8", "edge_refiner.probability_from_uint8"):
+        monkeypatch.setattr(f"isomer.stream.{name}", lambda values: values)

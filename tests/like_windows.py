@@ -74,7 +74,7 @@ def refuse_like_windows(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("remove", "rename", "replace", "unlink"):
         monkeypatch.setattr(os, name, guard(getattr(os, name)))
     monkeypatch.setattr(os, "open", open_in_turn)
-    monkeypatch.setattr("isomer.files.os", _WindowsModule())
+    monkeypatch.setattr("isomer.system.files.os", _WindowsModule())
     monkeypatch.setitem(sys.modules, "msvcrt", SimpleNamespace(locking=lock_bytes, LK_NBLCK=2))
 
 

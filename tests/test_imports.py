@@ -7,6 +7,8 @@ folders; docs/design.md draws it. Imports for type checkers can go against the l
 from __future__ import annotations
 
 import ast
+import re
+from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from graphlib import TopologicalSorter
@@ -21,9 +23,11 @@ FOLDERS = {path.parent.name for path in HOME.glob("*/__init__.py")}
 BASE_MODULES = {path.stem for path in HOME.glob("*.py")} - {"__init__", "__main__"}
 DIRECT_IMPORTS = {
     "isomer": {"_legacy"},
-    "media": set[str](),
     "weights": set[str](),
-    "model": {"weights"},
+    "system": set[str](),
+    "options": {"system", "weights"},
+    "media": {"options"},
+    "model": {"options"},
     "runtime": {"media", "model"},
     "networks": {"runtime"},
     "flow": {"networks"},
@@ -31,13 +35,13 @@ DIRECT_IMPORTS = {
     "synthetic": {"datasets"},
     "objects": {"flow"},
     "results": {"objects"},
-    "tracking": {"results"},
-    "segment": {"tracking", "datasets"},
-    "pipeline": {"segment", "tracking", "_legacy"},
+    "editing": {"results"},
+    "stream": {"objects"},
+    "pipeline": {"stream", "editing", "datasets", "_legacy"},
     "metrics": {"media"},
-    "training": {"synthetic", "metrics", "segment"},
+    "training": {"synthetic", "metrics", "stream"},
     "recipes": {"training", "pipeline"},
-    "_legacy": {"segment", "tracking"},
+    "_legacy": {"results"},
     "evaluate": {"metrics", "datasets"},
     "batch": {"pipeline"},
     "serve": {"pipeline", "synthetic", "isomer"},
@@ -45,6 +49,19 @@ DIRECT_IMPORTS = {
     "doctor": {"pipeline", "synthetic", "metrics"},
     "cli": FOLDERS - {"recipes"} | {"isomer"},
 }
+LIVE_NAMES = {
+    "types": "Correspondence Flow Inputs LabelMap Logits Mask Probability Window",
+    "errors and the system": "InputError Progress Spool atomic_path prefetch reason",
+    "reading": "Frame FrameSource SegmentedFrame as_decoded decode_gray decode_rle encode_image find_tiles",
+    "networks": "DISFlow Memory PointKind PromptPoint Proposal Runtime load_network load_sam2",
+    "records of the store": "Correction FrameTime LazyMaps MapSequence Project Results TrackedObject VideoObjects",
+    "reading the store": "check_sizes default_project_path job_results tracking_size",
+    "writing the store": "add_object begin_step commit_step update_object write_frame",
+    "only for later corrections": "find_cuts",
+    "tests compare their results with stored ones": "CUES VideoTracker compute_motion_cues",
+    "a converter that replays nothing": "EfficientNetLite0 export_onnx store_as_float16 write_onnx",
+}
+"""All that `_legacy` may import from the live code. Before you add a name, copy it to `_legacy/frozen.py`."""
 
 
 def allowed_imports(folder: str) -> set[str]:
@@ -77,6 +94,11 @@ def imports_by_file(files: list[Path]) -> dict[str, set[str]]:
     return {str(file.relative_to(HOME)): set(find_imports(parse(file))) for file in files}
 
 
+def list_files(folder: str) -> list[Path]:
+    """Return a folder's modules, without the old names: these stand for code in any layer."""
+    return [file for file in (HOME / folder).rglob("*.py") if file.parent.name != "aliases"]
+
+
 def test_all_folders_have_rules() -> None:
     assert set(DIRECT_IMPORTS) == FOLDERS | {"isomer"}
 
@@ -84,32 +106,35 @@ def test_all_folders_have_rules() -> None:
 @pytest.mark.parametrize("folder", sorted(FOLDERS))
 def test_folders_import_only_allowed_folders(folder: str) -> None:
     allowed = BASE_MODULES | allowed_imports(folder) | {folder}
-    imports = imports_by_file(list((HOME / folder).rglob("*.py")))
+    imports = imports_by_file(list_files(folder))
     assert any(imports.values()) or not DIRECT_IMPORTS[folder]
     assert {file: imported - allowed for file, imported in imports.items() if imported - allowed} == {}
 
 
-def test_legacy_code_imports_no_stage_that_may_change() -> None:
+def test_legacy_code_imports_only_these_live_names() -> None:
     """Stored corrections keep their masks only if tuning a stage does not reach the code that replays them."""
-    modules = {
-        str(node.module).removeprefix("isomer.")
-        for file in (HOME / "_legacy").rglob("*.py")
-        if file.parent.name != "aliases"
+    imported = {
+        alias.name
+        for file in list_files("_legacy")
         for node in ast.walk(parse(file))
-        if isinstance(node, ast.ImportFrom)
+        if isinstance(node, ast.ImportFrom | ast.Import)
+        for alias in node.names
+        if re.match(r"isomer(?!\._legacy)", getattr(node, "module", alias.name))
     }
-    assert {name for name in modules if name.split(".")[0] in ("flow", "objects", "segment", "tracking")} <= {
-        *("flow", "flow.dis", "flow.estimator", "flow.warp"),  # OpenCV's operations
-        *("flow.correspondence", "objects.corrections", "objects.tracked_object", "objects.video_objects"),  # data
-        "flow.cuts",  # only for later corrections
-        *("flow.motion_cues", "objects.video_tracker"),  # tests compare their results with stored ones
-    }
+    assert imported == set(" ".join(LIVE_NAMES.values()).split())
 
 
 def test_base_modules_import_no_folders() -> None:
     imports = imports_by_file([HOME / f"{name}.py" for name in BASE_MODULES])
-    allowed = BASE_MODULES | {"weights"}  # a table that imports nothing
-    assert {file: imported - allowed for file, imported in imports.items() if imported - allowed} == {}
+    assert imports == {"errors.py": set(), "masks.py": set()}
+
+
+def test_no_two_classes_share_a_name_and_no_two_files_on_the_way_of_a_video() -> None:
+    files = [file for folder in FOLDERS - {"_legacy"} for file in list_files(folder)]
+    classes = [node.name for file in files for node in parse(file).body if isinstance(node, ast.ClassDef)]
+    way = "options", "system", "networks", "flow", "objects", "stream", "results", "editing", "pipeline"
+    names = [file.name for folder in way for file in list_files(folder)]
+    assert [name for name, count in Counter(classes + names).items() if count > 1 and name[0] != "_"] == []
 
 
 def test_no_module_imports_itself_through_others() -> None:
@@ -128,5 +153,5 @@ def test_no_module_imports_itself_through_others() -> None:
                 yield from (name if name in files else str(node.module) for name in names)
 
     graph = {module: set(find_modules(file)) & files.keys() - {module} for module, file in files.items()}
-    assert "isomer.masks" in graph["isomer.options"]  # for type checkers only
+    assert "isomer.masks" in graph["isomer.options.values"]  # for type checkers only
     TopologicalSorter(graph).prepare()  # raises CycleError, which lists the circle

@@ -172,7 +172,7 @@ def test_all_old_names_of_isomer_work() -> None:
 
 def test_importing_isomer_imports_no_other_packages() -> None:
     program = (
-        "import sys, isomer; print(*{'numpy', 'torch', 'cv2', 'isomer.media', 'isomer.segment'} & set(sys.modules))"
+        "import sys, isomer; print(*{'numpy', 'torch', 'cv2', 'isomer.media', 'isomer.stream'} & set(sys.modules))"
     )
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
     assert result.stdout.strip() == ""

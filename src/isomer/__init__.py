@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING
 from isomer._legacy import aliases as _aliases
 
 if TYPE_CHECKING:
+    from isomer.editing.session import Session
     from isomer.evaluate import evaluate_vsod, evaluate_zvos
     from isomer.flow import FlowEstimator
     from isomer.media import SegmentedFrame, open_frames
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
     from isomer.pipeline import Segmenter, segment_video
-    from isomer.tracking.session import Session
 
 __version__ = "0.4.0"
 
@@ -42,7 +42,7 @@ _MODULES = {
     "FlowEstimator": "isomer.flow",
     "SegmentedFrame": "isomer.media",
     "Segmenter": "isomer.pipeline",
-    "Session": "isomer.tracking.session",
+    "Session": "isomer.editing.session",
     "create_model": "isomer.model.zoo",
     "evaluate_vsod": "isomer.evaluate",
     "evaluate_zvos": "isomer.evaluate",

@@ -34,6 +34,16 @@ def to_probability(logits: Logits) -> Probability:
     return np.asarray(1 / (1 + np.exp(-np.clip(logits, -30, 30))), np.float32)
 
 
+def probability_to_uint8(probability: Probability) -> NDArray[np.uint8]:
+    """Return a probability map times 255, as it is stored."""
+    return np.asarray(cv2.convertScaleAbs(probability, alpha=255), np.uint8)  # rounds, in one pass
+
+
+def probability_from_uint8(values: NDArray[np.uint8]) -> Probability:
+    """Return a stored probability map as float32 in [0, 1]."""
+    return np.divide(values, 255, dtype=np.float32)
+
+
 def iou(one: Mask, other: Mask) -> float:
     """Return the intersection over union of two masks, 0 if both are empty."""
     return int(np.count_nonzero(one & other)) / max(int(np.count_nonzero(one | other)), 1)

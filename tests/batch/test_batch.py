@@ -25,11 +25,11 @@ from isomer.batch.manifest import Manifest
 from isomer.batch.worker import BatchWorker, Failure, Task
 from isomer.cli.main import main
 from isomer.errors import ArgumentError, InputError, how_to_install
-from isomer.files import lock_folder
 from isomer.flow import DISFlow
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.detection import VIDEO_SUFFIXES
 from isomer.pipeline import segment_video
+from isomer.system.files import lock_folder
 
 WriteClip = Callable[[Path, Sequence[float]], Path]
 

@@ -76,8 +76,8 @@ def test_merged_shards_equal_the_unsharded_video(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("isomer.segment.stream.create_backend", lambda *_, **__: MixingBackend())
-    monkeypatch.setattr("isomer.segment.stream.load_appearance_network", lambda *_: mix_appearance)
+    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: MixingBackend())
+    monkeypatch.setattr("isomer.stream.stream_networks.load_appearance_network", lambda *_: mix_appearance)
     clip = write_clip(tmp_path / "clip.mp4", motion)
     options = {"size": 64, "detail": 0, "appearance": 64, "edges": "map", "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
@@ -127,7 +127,7 @@ def test_a_shard_has_the_maps_of_the_whole_video_for_any_motion_and_cuts(
     shard = Shard(start, start + 4)
 
     def segment(some_frames: list[Frame]) -> list[bytes]:
-        stream = segmenter._stream.predict_maps(some_frames, flow=False)
+        stream = segmenter._stream.draw_maps(some_frames)
         return [maps.values.tobytes() for maps in stream if shard.start <= maps.frame.index < shard.stop]
 
     assert shard.needed[0] > 0
@@ -138,7 +138,7 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     def count_runs(inputs: dict[str, np.ndarray]) -> list[np.ndarray]:
         return [2 * np.arctanh(0.99 * inputs["last"]) + 0.1]  # the logits of its last result, and a little more
 
-    monkeypatch.setattr("isomer.objects.detail.load_network", lambda *_, **__: count_runs)
+    monkeypatch.setattr("isomer.stream.detail.load_network", lambda *_, **__: count_runs)
     texture = np.random.default_rng(0).integers(0, 32, (16, 16, 3), np.uint8)
     frames = [
         Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "")
@@ -149,7 +149,7 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     segmenter, shard = Segmenter(backend=backend, size=64, detail=64, appearance=0, ahead=0), Shard(160, 190)
 
     def segment(some_frames: list[Frame]) -> dict[int, int]:
-        return {maps.frame.index: maps.values.max() for maps in segmenter._stream.predict_maps(some_frames, flow=False)}
+        return {maps.frame.index: maps.values.max() for maps in segmenter._stream.draw_maps(some_frames)}
 
     whole, part = segment(frames), segment(frames[slice(*shard.needed)])
     assert shard.needed[0] > 0

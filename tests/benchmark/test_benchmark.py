@@ -24,7 +24,7 @@ from isomer.runtime import create_backend
 from isomer.runtime.export import export_network
 from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
-from isomer.timing import record_stages, timed, timed_items
+from isomer.system.timing import record_stages, timed, timed_items
 
 
 @pytest.fixture

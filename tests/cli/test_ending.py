@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 
 from isomer.cli.main import main
-from isomer.files import FileTransaction
+from isomer.system.files import FileTransaction
 
 if not hasattr(signal, "SIGHUP"):
     pytest.skip("the system ends a command otherwise", allow_module_level=True)

@@ -113,7 +113,7 @@ def test_hints_name_the_remedies_that_are_left(
     words: str, remedies: list[str], folder: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     (folder / "clip.isomer.json").touch()
-    monkeypatch.setattr("isomer.pipeline.segment_video", lambda *_, **__: Summary(outputs=[], frames=3, seconds=1))
+    monkeypatch.setattr("isomer.pipeline.video.write_video", lambda *_, **__: Summary(outputs=[], frames=3, seconds=1))
     assert main(words.split()) == 0
     assert len(caplog.messages) == len(remedies)
     assert all(remedy in hint for remedy, hint in zip(remedies, caplog.messages, strict=True))

@@ -14,15 +14,13 @@ import cv2
 import numpy as np
 import pytest
 
-from isomer import formats
 from isomer.batch.manifest import Manifest, read_settings
 from isomer.batch.options import BatchOptions
 from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
-from isomer.formats import BATCH_MANIFEST
 from isomer.masks import iou
 from isomer.media.images.files import read_gray
-from isomer.output_settings import resume_options
+from isomer.options.output_settings import resume_options
 from isomer.pipeline.dataset import read_settings as read_predictions
 from isomer.results import Results
 from isomer.results.job import job_results
@@ -32,6 +30,8 @@ from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits
 from isomer.serve.preview import open_preview
+from isomer.system import stored_formats as formats
+from isomer.system.stored_formats import BATCH_MANIFEST
 
 STORED = Path(__file__).with_name("stored")
 MEANS = (125.5, 78.3, 122.9, 145.3)  # of the frames of the first samples, as version 0.2 draws them

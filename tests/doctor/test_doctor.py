@@ -109,7 +109,7 @@ def test_stored_maps_match_the_rendered_scene() -> None:
     assert min(region.values) > 0.9
 
 
-@pytest.mark.parametrize("user", ["segment.smoothing", "flow.warp"])
+@pytest.mark.parametrize("user", ["stream.smoothing", "flow.warp"])
 def test_self_test_detects_wrong_warping(monkeypatch: Patch, user: str) -> None:
     """Warping is used for the smoothing of key frames and for the interpolation."""
 

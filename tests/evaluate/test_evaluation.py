@@ -23,7 +23,7 @@ from isomer.evaluate import PROTOCOLS, Protocol, evaluate_vsod, evaluate_zvos, p
 from isomer.evaluate.reading import PredictionReader
 from isomer.evaluate.tables import format_table, save
 from isomer.metrics import MAE, FMeasure, RegionSimilarity, TemporalStability
-from isomer.processes import process_pool
+from isomer.system.processes import process_pool
 
 H, W = 40, 70
 

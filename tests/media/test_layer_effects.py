@@ -166,7 +166,7 @@ def test_effects_change_the_surroundings_alone() -> None:
     ],
 )
 def test_layers_choose_a_format_that_shows_them(output: str | None, layers: dict[str, str], expected: str) -> None:
-    assert choose_formats(VideoOptions.formats, output, VideoOptions.background, **layers) == [expected]
+    assert choose_formats(VideoOptions(**layers), output).formats == [expected]
 
 
 @pytest.mark.parametrize(

@@ -20,8 +20,8 @@ from isomer.media import open_frames
 from isomer.media.annotations.source import open_masks
 from isomer.media.convert import convert_masks
 from isomer.media.reading.sampling import SampledFrames, resolve_timecode, select_frames
-from isomer.object_selector import parse_time
 from isomer.options import parse_fps
+from isomer.options.object_selector import parse_time
 from isomer.results.project import read_project
 
 

@@ -15,10 +15,10 @@ import cv2
 import numpy as np
 import pytest
 
-from isomer.addresses import describe_address
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.reading.live import open_live
+from isomer.system.addresses import describe_address
 
 
 @pytest.fixture

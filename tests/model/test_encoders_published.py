@@ -11,7 +11,7 @@ import torch.nn.functional as F
 from torch import Tensor, nn
 
 from isomer.model.encoders.mit import MiTB0
-from isomer.model.encoders.swin import Block, SwinTiny, _shift_mask
+from isomer.model.encoders.swin import SwinBlock, SwinTiny, _shift_mask
 from isomer.model.encoders.transformer import DropPath, drop_path_rates
 
 ENCODERS = {"mit_b0": MiTB0, "swin_tiny": SwinTiny}
@@ -133,7 +133,7 @@ def test_swin_matches_transformers() -> None:
 # --- Swin's windows, compared with dense attention
 
 
-def dense_window_attention(block: Block, x: Tensor, shift: int) -> Tensor:
+def dense_window_attention(block: SwinBlock, x: Tensor, shift: int) -> Tensor:
     """Attention over all pairs of pixels, masked if they are in different cells of the shifted 7x7 grid.
 
     The map is padded with zeros to multiples of 7.
@@ -158,8 +158,8 @@ def dense_window_attention(block: Block, x: Tensor, shift: int) -> Tensor:
 @pytest.mark.parametrize("size", [(7, 7), (1, 3), (8, 10), (14, 21), (16, 9)])
 @torch.no_grad()
 def test_swin_block_equals_dense_attention(size: tuple[int, int], shifted: bool) -> None:
-    block = randomize(Block(24, 3, shifted=shifted, drop_path=0.0))
-    assert isinstance(block, Block)
+    block = randomize(SwinBlock(24, 3, shifted=shifted, drop_path=0.0))
+    assert isinstance(block, SwinBlock)
     x = torch.randn(2, *size, 24, generator=torch.Generator().manual_seed(3))
     attended = x + dense_window_attention(block, block.norm1(x), 3 if shifted else 0)
     expected = attended + block.mlp(block.norm2(attended))

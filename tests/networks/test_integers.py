@@ -10,9 +10,9 @@ import pytest
 from isomer.media import open_frames
 from isomer.networks.dinov2 import create_input
 from isomer.networks.sam2 import PointKind, Sam2
-from isomer.objects.detail import DetailRefiner
 from isomer.runtime import Runtime
-from isomer.segment.appearance_features import load_appearance_network
+from isomer.stream.detail import DetailRefiner
+from isomer.stream.second_opinion import load_appearance_network
 from isomer.weights import NETWORKS
 
 IMAGE = next(iter(open_frames(Path(__file__).parents[2] / "examples" / "clip.mp4"))).image

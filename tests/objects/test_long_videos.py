@@ -9,9 +9,9 @@ import pytest
 from isomer._legacy.corrections.apply import apply_corrections
 from isomer.media import Frame
 from isomer.objects.corrections import Correction
+from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
-from isomer.objects.video_tracker import VideoTracker
 
 COLORS = [(200, 30, 30), (30, 30, 200), (30, 200, 30), (220, 220, 40)]
 
@@ -33,7 +33,9 @@ def test_objects_keep_their_ids_through_a_thousand_shots():
 
 
 def test_objects_without_an_id_give_a_warning(monkeypatch):
-    monkeypatch.setattr("isomer.objects.video_tracker.MAX_ID", 15)  # the time grows with the square of the objects
+    monkeypatch.setattr(
+        "isomer.objects.regions.video_tracker.MAX_ID", 15
+    )  # the time grows with the square of the objects
     crowd = np.zeros((256, 256), np.float32)
     for row, column in product(range(0, 60, 20), repeat=2):
         crowd[row : row + 11, column : column + 11] = 1

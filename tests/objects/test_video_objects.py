@@ -16,10 +16,10 @@ from isomer.errors import ArgumentError
 from isomer.flow.backward import add_backward_flow
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray, write_image
+from isomer.objects.regions.tracklets import merge_greedily
+from isomer.objects.regions.video_tracker import VideoTracker, track_objects
 from isomer.objects.tracked_object import objects_in, update_object
-from isomer.objects.tracklets import merge_greedily
 from isomer.objects.video_objects import VideoObjects
-from isomer.objects.video_tracker import VideoTracker, track_objects
 from isomer.pipeline import segment_video
 
 
@@ -249,7 +249,7 @@ def test_tracking_without_a_selection_keeps_the_probability_maps(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
-    monkeypatch.setattr("isomer.segment.frame_maps.keep_main_object", np.copy)
+    monkeypatch.setattr("isomer.stream.interpolated_frames.keep_main_object", np.copy)
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map", tracking=0)
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map", tracking=0)
     for frame in open_frames(clip):

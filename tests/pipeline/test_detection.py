@@ -17,10 +17,10 @@ from isomer.masks import iou
 from isomer.media.images.files import read_gray, write_image
 from isomer.networks.detector import Detection, Detector, load_detector
 from isomer.networks.sam2 import load_sam2
+from isomer.objects.geometry import box_around, draw_box
 from isomer.options import VideoOptions
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
-from isomer.tracking.geometry import box_around, draw_box
 from isomer.weights import NETWORKS, NetworkSpec
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
@@ -231,9 +231,9 @@ def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_liste
     arm = MovingBox(BLUE, (50, 70), lambda n: (90 + n, 70))  # in front, so the person has the same box without it
     monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
     monkeypatch.setattr(
-        "isomer.tracking.group.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
+        "isomer.objects.tracking.group.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
     )
-    monkeypatch.setattr("isomer.tracking.tracks.KeyFrameTracker.advance", copy_masks)
+    monkeypatch.setattr("isomer.objects.tracking.tracks.KeyFrameTracker.advance", copy_masks)
     frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
     assert frames[1].names == {1: "person"}
     assert iou(frames[1].labels == 1, truths[1] > 0) > 0.9
@@ -265,7 +265,7 @@ def test_best_leaves_out_a_box_in_which_sam_is_undecided(color_network, monkeypa
         return np.where(draw_box(box, TRUTH[0].shape), np.where(TRUTH[0] == PERSON, 8, 0.5), -8).astype(np.float32)
 
     monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.24, 0.14, 0.36, 0.66), {"person": 0.99})])
-    monkeypatch.setattr("isomer.tracking.outline.outline_box", outline_with_cushion)
+    monkeypatch.setattr("isomer.objects.tracking.outline.outline_box", outline_with_cushion)
     frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80, 30))], 3, quality="best")
     assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.9
 

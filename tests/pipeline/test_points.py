@@ -71,7 +71,7 @@ def test_frames_in_memory_and_a_dataset_take_a_point():
 
 
 def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair(monkeypatch):
-    monkeypatch.setitem(vars(isomer.tracking.rules.RULES), "doubt", 10)
+    monkeypatch.setitem(vars(isomer.objects.rules.RULES), "doubt", 10)
     with isomer.Session(IMAGES) as session:
         meanings = session.list_meanings(0, 0.3, 0.25)
         areas = [round(mask.mean() / (TRUTH[0] == OWNER).mean(), 1) for mask in meanings]

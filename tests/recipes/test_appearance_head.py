@@ -5,12 +5,12 @@ import pytest
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
-from isomer.recipes.appearance.train import BatchSampler, Sample, train  # noqa: E402
+from isomer.recipes.appearance.train import BatchSampler, HeadSample, train  # noqa: E402
 
 ROWS, COLUMNS = 6, 8
 
 
-def create_sample(seed: int) -> Sample:
+def create_sample(seed: int) -> HeadSample:
     """A sample whose object is where the features are 1."""
     random = np.random.default_rng(seed)
     grid = np.zeros((ROWS, COLUMNS), np.float32)
@@ -19,7 +19,7 @@ def create_sample(seed: int) -> Sample:
     features = np.repeat(grid[..., None], 768, 2) * np.linspace(-1, 1, 768)
     details = random.integers(0, 200, (4 * ROWS, 4 * COLUMNS, 6), np.uint8)
     target = grid.repeat(2, 0).repeat(2, 1)
-    return Sample(features.astype(np.float16), details, target, np.ones_like(target))
+    return HeadSample(features.astype(np.float16), details, target, np.ones_like(target))
 
 
 def test_crops_of_features_and_target_are_aligned() -> None:

@@ -50,7 +50,7 @@ def project(template: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
         raise AssertionError("the video is segmented again")
 
     shutil.copytree(template, tmp_path, dirs_exist_ok=True)
-    monkeypatch.setattr("isomer.segment.stream.create_backend", fail)
+    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", fail)
     return tmp_path / "clip.isomer.json"
 
 

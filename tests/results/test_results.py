@@ -12,6 +12,7 @@ from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, LazyMaps, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.results import Results
+from isomer.results.history import begin_step, commit_step, redo_step, undo_step, write_frame
 
 COLUMNS = {1: slice(0, 6), 2: slice(10, 14), 3: slice(18, 22)}  # of each object
 
@@ -35,10 +36,10 @@ def create(folder: Path | None = None) -> Results:
 
 
 def correct(results: Results, positions: list[int], *ids: int, drawn: tuple[int, ...] = ()) -> None:
-    results.begin(Correction(2 * positions[0], add=((0.5, 0.5),)))
+    begin_step(results, Correction(2 * positions[0], add=((0.5, 0.5),)))
     for position in positions:
-        results.write(position, *draw(*ids), drawn)
-    results.commit()
+        write_frame(results, position, *draw(*ids), drawn)
+    commit_step(results)
 
 
 def state(results: Results) -> tuple:
@@ -61,7 +62,7 @@ def test_a_writer_on_windows_waits_for_a_reader(tmp_path: Path, monkeypatch: pyt
     refuse_like_windows(monkeypatch)
     results = create(tmp_path)
     with (tmp_path / "results.json").open() as reader:
-        monkeypatch.setattr("isomer.files.time.sleep", lambda _: reader.close())
+        monkeypatch.setattr("isomer.system.files.time.sleep", lambda _: reader.close())
         correct(results, [0], 3)
         assert reader.closed
     assert state(Results.open(tmp_path)) == state(results)
@@ -96,32 +97,32 @@ def test_undo_and_redo_restore_everything_also_after_reopening(tmp_path: Path) -
         correct(results, positions, *ids)
         states.append(state(results))
     for expected in (states[1], states[0]):
-        Results.open(tmp_path).undo()
+        undo_step(Results.open(tmp_path))
         assert state(Results.open(tmp_path)) == expected
     with pytest.raises(InputError, match="no correction to undo"):
-        Results.open(tmp_path).undo()
+        undo_step(Results.open(tmp_path))
     for expected in states[1:]:
-        Results.open(tmp_path).redo()
+        redo_step(Results.open(tmp_path))
         assert state(Results.open(tmp_path)) == expected
 
 
 def test_a_new_correction_replaces_the_undone_ones() -> None:
     with create() as results:
         correct(results, [0], 3)
-        results.undo()
+        undo_step(results)
         correct(results, [1], 1)
         assert np.array_equal(results.labels[0], draw(1, 2)[1])
         with pytest.raises(InputError, match="no correction to redo"):
-            results.redo()
+            redo_step(results)
 
 
 def test_an_interrupted_correction_goes_on_after_reopening(tmp_path: Path) -> None:
     results = create(tmp_path)
-    results.begin(Correction(0, add=((0.8, 0.5),)))
-    results.write(0, *draw(1, 2, 3))
+    begin_step(results, Correction(0, add=((0.8, 0.5),)))
+    write_frame(results, 0, *draw(1, 2, 3))
     reopened = Results.open(tmp_path)
     assert not reopened.steps[-1].is_complete
-    reopened.commit()
+    commit_step(reopened)
     assert [obj.id for obj in reopened.objects.objects] == [1, 2, 3]
 
 
@@ -129,13 +130,13 @@ def test_a_zip_and_its_copy_have_the_same_results(tmp_path: Path) -> None:
     with create() as results:
         correct(results, [1], 1, 2, 3, drawn=(3,))
         correct(results, [2], 1)
-        results.undo()
+        undo_step(results)
         results.save(tmp_path / "a.zip")
         with zipfile.ZipFile(tmp_path / "a.zip", "a") as archive:
             archive.writestr("maps/../../outside.png", b"")
         with Results.open(tmp_path / "a.zip") as packed, packed.copy(tmp_path / "copy") as unpacked:
             assert state(packed) == state(unpacked) == state(results)
-            assert unpacked.redo() == results.redo()
+            assert redo_step(unpacked) == redo_step(results)
             assert state(unpacked) == state(results)
     assert sorted(path.name for path in tmp_path.iterdir()) == ["a.zip", "copy"]
 

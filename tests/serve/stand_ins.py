@@ -13,6 +13,8 @@ import numpy as np
 from color_sam import ColorSam
 from numpy.typing import NDArray
 
+from isomer import Session
+from isomer.editing import workspace
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
 from isomer.masks import Mask
@@ -20,19 +22,18 @@ from isomer.media import Frame
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
+from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
 from isomer.pipeline.store import open_session
-from isomer.results import Results
+from isomer.results import Results, Step
+from isomer.results.history import begin_step, commit_step, redo_step, undo_step, write_frame
 from isomer.results.job import job_results
-from isomer.results.results import Step
-from isomer.segment.key_frames import FrameMaps
 from isomer.serve import tasks
 from isomer.serve.options import Limits
 from isomer.serve.result_tasks import ResultRequest, write_result
 from isomer.serve.tasks import JobSummary
 from isomer.serve.worker_process import Report
-from isomer.tracking import session
-from isomer.tracking.geometry import cell_at, draw_box
+from isomer.stream.frame_maps import FrameMaps
 
 Values = NDArray[np.uint8]
 
@@ -45,11 +46,11 @@ class _Segmenter:
     def __init__(self, predict: Callable[[Frame], Values], has_bystanders: bool = False) -> None:
         self._predict, self._has_bystanders = predict, has_bystanders
 
-    def predict_maps(self, frames: Iterable[Frame], flow: bool, **_: object) -> Iterator[FrameMaps]:
+    def draw_maps(self, frames: Iterable[Frame], task: object = None) -> Iterator[FrameMaps]:
         for frame, backward_flow in add_backward_flow(frames):
             values = self._predict(frame)
             is_main = np.arange(values.shape[1]) < values.shape[1] * (2 / 3 if self._has_bystanders else 1)
-            yield FrameMaps(frame, values, values * is_main, backward_flow)
+            yield FrameMaps(frame, values, values * is_main, flow=backward_flow)
 
 
 class Eraser:
@@ -71,9 +72,9 @@ class Eraser:
     def add(self, correction: Correction) -> None:
         if correction.object_id == 99:
             raise InputError("number=99: no such object")
-        self.results.begin(correction)
+        begin_step(self.results, correction)
         self._erase(correction.frame)
-        self.results.commit(is_complete=False)
+        commit_step(self.results, is_complete=False)
 
     def track(self) -> Iterator[int]:
         if self.results.steps[-1].is_complete:
@@ -86,7 +87,7 @@ class Eraser:
             self._erase(position)
             self.pending = len(self.results) - count - 1
             yield position
-        self.results.commit()
+        commit_step(self.results)
 
     def prepare(self, position: int) -> Iterator[None]:
         for other in (position, position + 1):
@@ -97,16 +98,16 @@ class Eraser:
         return []
 
     def undo(self) -> None:
-        self.results.undo()
+        undo_step(self.results)
 
     def redo(self) -> None:
-        self.results.redo()
+        redo_step(self.results)
 
     def close(self) -> None:
         pass
 
     def _erase(self, position: int) -> None:
-        self.results.write(position, 0 * self.results.maps[position], 0 * self.results.labels[position])
+        write_frame(self.results, position, 0 * self.results.maps[position], 0 * self.results.labels[position])
 
 
 class Selector(Eraser):
@@ -132,9 +133,9 @@ class Selector(Eraser):
         new_id = 1 + max((obj.id for obj in results.objects.objects), default=0)
         clicked = [int(labels[cell_at(point, labels.shape)]) for point in correction.add if not self._splits]
         object_id = correction.object_id or max(clicked, default=0) or new_id
-        results.begin(correction).prompts = [{"dropped": dropped, "object_id": object_id}]
+        begin_step(results, correction).prompts = [{"dropped": dropped, "object_id": object_id}]
         self._change(position, results.steps[-1])
-        results.commit(is_complete=False)
+        commit_step(results, is_complete=False)
 
     def track(self) -> Iterator[int]:
         steps = [step for step in self.results.steps if not step.is_complete]
@@ -145,7 +146,7 @@ class Selector(Eraser):
                 self._change(position, step)
             self.pending = len(self.results) - position - 1
             yield position
-        self.results.commit()
+        commit_step(self.results)
 
     def _change(self, position: int, step: Step) -> None:
         correction, [prompt] = step.correction, step.prompts
@@ -160,7 +161,7 @@ class Selector(Eraser):
         for box in filter(None, [*boxes, correction.box]):
             labels[draw_box(box, values.shape)] = prompt["object_id"]
         small_labels = resize_labels(labels, self.results.labels[position].shape)
-        self.results.write(position, (labels > 0) * np.uint8(255), small_labels, drawn=[prompt["object_id"]])
+        write_frame(self.results, position, (labels > 0) * np.uint8(255), small_labels, drawn=[prompt["object_id"]])
 
 
 class Splitter(Selector):
@@ -169,9 +170,9 @@ class Splitter(Selector):
     _splits, _sides = True, (0.16, 0.32)
 
 
-def open_color_session(*arguments: Any) -> session.Session:
+def open_color_session(*arguments: Any) -> Session:
     """Open the real session, which tracks by colors instead of with SAM 2 for the rest of this process."""
-    session.load_sam2 = lambda _: ColorSam()
+    workspace.load_sam2 = lambda _: ColorSam()
     return open_session(*arguments)
 
 
@@ -238,7 +239,7 @@ def segment_with_names(folder: Path, options: VideoOptions, limits: Limits, repo
     results = Results.open(job_results(folder))
     if options.uses_detector or options.may_name:
         results.steps[0].objects = [replace(obj, name="kite") for obj in results.steps[0].objects]
-        results.commit()
+        commit_step(results)
     return replace(summary, warning=f"names={options.names} commercial={options.commercial}")
 
 

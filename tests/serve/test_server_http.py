@@ -17,8 +17,8 @@ from serving import (
 )
 
 from isomer.media.images.files import encode_image
-from isomer.option_group import get_options
 from isomer.options import VideoOptions
+from isomer.options.option_group import get_options
 from isomer.serve.options import Limits
 
 

@@ -22,7 +22,7 @@ def texture(rng: np.random.Generator, height: int, width: int) -> NDArray[np.uin
 def allocator_calls(monkeypatch: pytest.MonkeyPatch) -> list[None]:
     """Replace the change of the allocator, which would affect all tests; the list has an entry for each call."""
     calls: list[None] = []
-    monkeypatch.setattr("isomer.process_settings.keep_freed_memory", lambda: calls.append(None))
+    monkeypatch.setattr("isomer.system.process_settings.keep_freed_memory", lambda: calls.append(None))
     return calls
 
 

@@ -13,17 +13,17 @@ from isomer.masks import iou
 from isomer.media.images.files import write_image
 from isomer.networks.dinov2 import Dinov2
 from isomer.recipes import label_clips
-from isomer.recipes.label_clips import Detection, Label, find_things, measure_salience, select_main_things
+from isomer.recipes.label_clips import DetectedThing, Label, find_things, measure_salience, select_main_things
 from isomer.synthetic.cutout_images import CutoutFolder
 
 
-def detect(name: str, left: int, top: int, right: int, bottom: int) -> Detection:
+def detect(name: str, left: int, top: int, right: int, bottom: int) -> DetectedThing:
     area = np.zeros((100, 100), bool)
     area[top:bottom, left:right] = True
-    return Detection(name, 0.95, area)
+    return DetectedThing(name, 0.95, area)
 
 
-def select(kind: str, detections: list[Detection]) -> list[str]:
+def select(kind: str, detections: list[DetectedThing]) -> list[str]:
     return [thing.name for thing in select_main_things(kind, detections)]
 
 

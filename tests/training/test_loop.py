@@ -225,7 +225,7 @@ def test_allocator_reuses_freed_memory() -> None:
     """The heap does not shrink, so a second large block needs no new pages."""
     code = """
 import resource
-from isomer.process_settings import keep_freed_memory
+from isomer.system.process_settings import keep_freed_memory
 keep_freed_memory()
 def faults():
     before = resource.getrusage(resource.RUSAGE_SELF).ru_minflt

@@ -14,9 +14,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.frozen import label_regions, resize_map, warp_backward
 from isomer.flow import Flow
-from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability, label_regions
+from isomer.masks import Probability
 
 _MAX_FRAMES = 512  # key frames to learn from, evenly spaced
 MAX_CELLS = 64  # cells of the object, and of the background, to learn from in a frame

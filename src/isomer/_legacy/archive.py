@@ -17,10 +17,11 @@ from typing import Literal
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer.errors import InputError
-from isomer.files import atomic_path
 from isomer.media.images.files import decode_gray, encode_image
-from isomer.objects.tracked_object import EditedMaps, LazyMaps, MapSequence, TrackedObject
+from isomer.objects.tracked_object import LazyMaps, MapSequence, TrackedObject
+from isomer.system.files import atomic_path
 
 Kind = Literal["maps", "objects"]
 

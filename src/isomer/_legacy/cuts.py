@@ -11,8 +11,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.dis import DISFlow
-from isomer.flow.estimator import Flow
+from isomer.flow import DISFlow, Flow
 from isomer.media import Frame
 
 _AnyFrame = TypeVar("_AnyFrame", bound=Frame)

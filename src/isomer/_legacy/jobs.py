@@ -27,15 +27,15 @@ from isomer._legacy.archive import LIST, create_archive, open_stored_maps, read_
 from isomer._legacy.corrections.cache import CorrectionCache
 from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer._legacy.cuts import add_backward_flow
+from isomer._legacy.frozen import probability_from_uint8
 from isomer._legacy.migration import migrate
 from isomer.media import Frame, FrameSource, SegmentedFrame
 from isomer.objects.corrections import Correction
+from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, MapSequence
 from isomer.objects.video_objects import VideoObjects
-from isomer.objects.video_tracker import VideoTracker
 from isomer.results import Results
 from isomer.results.job import job_results
-from isomer.spool import probability_from_uint8
 
 CorrectionData = Mapping[str, Any]
 """A correction as `isomer.objects.corrections.Correction.from_dict` takes it."""

@@ -17,15 +17,16 @@ from isomer._legacy.archive import open_stored_maps
 from isomer._legacy.corrections.cache import CorrectionCache
 from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.errors import InputError, reason
-from isomer.files import atomic_path
 from isomer.flow.cuts import find_cuts
 from isomer.media import Frame
 from isomer.objects.corrections import Correction
 from isomer.objects.video_objects import VideoObjects
-from isomer.progress import Progress
 from isomer.results import Results
+from isomer.results.history import begin_step, commit_step, write_frame
 from isomer.results.project import Project, default_project_path
-from isomer.results.results import check_sizes
+from isomer.results.result_files import check_sizes
+from isomer.system.files import atomic_path
+from isomer.system.progress import Progress
 
 
 def migrate(
@@ -38,13 +39,13 @@ def migrate(
     results.set_objects(cache.objects, find_cuts(frames))
     for count, correction in enumerate(corrections, start=1):
         maps, objects = cache.apply(corrections[:count])
-        results.begin(correction)
+        begin_step(results, correction)
         for position, (values, labels) in enumerate(zip(maps, objects.labels, strict=True)):
             if not (
                 np.array_equal(values, results.maps[position]) and np.array_equal(labels, results.labels[position])
             ):
-                results.write(position, values, labels)
-        results.commit()
+                write_frame(results, position, values, labels)
+        commit_step(results)
 
 
 def _to_rgb(frame: Frame) -> Frame:

@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.files import decode_text, local_path, suggest_file, unquote
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.detection import is_video
 from isomer.media.images.files import IMAGE_SUFFIXES
+from isomer.system.files import decode_text, local_path, suggest_file, unquote
 
 MANIFEST = "manifest.json"
 """Name of the manifest in the output folder; see `isomer.batch.manifest`."""

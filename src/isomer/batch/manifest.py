@@ -12,9 +12,9 @@ from typing import Any
 
 from isomer.batch.inputs import Video
 from isomer.errors import InputError
-from isomer.files import atomic_path
-from isomer.formats import BATCH_MANIFEST, made_later
-from isomer.output_settings import is_same_setting, option_name
+from isomer.options.output_settings import is_same_setting, option_name
+from isomer.system.files import atomic_path
+from isomer.system.stored_formats import BATCH_MANIFEST, made_later
 
 _KINDS: dict[str, tuple[type, ...]] = {
     **dict.fromkeys(("modified", "frames", "deaths"), (int,)),

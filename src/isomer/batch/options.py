@@ -11,15 +11,14 @@ from isomer.errors import ArgumentError, suggestion
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.formats import check_layers
 from isomer.media.writing.rendering import RenderOptions
-from isomer.option_group import OptionGroup, accept_earlier_orders, option
 from isomer.options import VideoOptions
-from isomer.output_settings import output_settings
+from isomer.options.option_group import OptionGroup, option
+from isomer.options.output_settings import output_settings
 
 # Options that do not change the outputs, and the quality preset, whose values are listed one by one.
 _NOT_IN_OUTPUTS = ("quality", "backend", "device", "batch", "ahead", "max_pixels", "shard")
 
 
-@accept_earlier_orders
 @dataclass(frozen=True)
 class BatchOptions(VideoOptions):
     """Options of a batch: those of `isomer.segment_video`, and how long videos are split.

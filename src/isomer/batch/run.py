@@ -18,11 +18,11 @@ from isomer.batch.ray_workers import start_workers
 from isomer.batch.task_queue import ProgressCallback, TaskQueue
 from isomer.batch.worker import BatchWorker
 from isomer.errors import how_to_install, require
-from isomer.files import lock_folder, remove_partial_files
-from isomer.formats import BATCH_MANIFEST
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.formats import warn_unused_options
-from isomer.output_settings import resume_options
+from isomer.options.output_settings import resume_options
+from isomer.system.files import lock_folder, remove_partial_files
+from isomer.system.stored_formats import BATCH_MANIFEST
 
 _SHARD_FOLDER = ".isomer-parts"
 _log = logging.getLogger(__name__)

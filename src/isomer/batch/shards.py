@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_STEP
-from isomer.segment.tracked_frames import MAX_DELAY, RESTART_INTERVAL
+from isomer.stream.tracked_frames import MAX_DELAY, RESTART_INTERVAL
 
 MIN_SHARD = 24
 """Fewest frames of a shard that users can ask for."""

@@ -17,7 +17,6 @@ from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.errors import InputError
-from isomer.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.media import (
     OUTPUT_FORMATS,
     FrameSource,
@@ -31,6 +30,8 @@ from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.store import load_stream
 from isomer.results import Results
+from isomer.stream.loop import MapTask
+from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 
 _log = logging.getLogger(__name__)
 
@@ -138,7 +139,7 @@ class BatchWorker:
         (start, stop), stride = shard.needed, options.stride
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
         frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
-        stream = self._stream.predict_maps(frames, flow=False, bystanders=options.needs_tracking, first_position=start)
+        stream = self._stream.draw_maps(frames, MapTask(has_objects=options.needs_tracking, first_position=start))
         with Results() as results, closing(stream):
             for frame, values, main_values, *_ in islice(
                 stream, shard.start - start, shard.stop and shard.stop - start

@@ -24,14 +24,14 @@ from isomer.media.images.resize import network_size
 from isomer.media.reading.sampling import SampledFrames
 from isomer.model.weights import find_checkpoint
 from isomer.model.zoo import create_model
-from isomer.option_group import OptionGroup, option
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options.option_group import OptionGroup, option
 from isomer.pipeline import segment_video
 from isomer.pipeline.outputs import segment_frames, write_outputs
 from isomer.pipeline.store import load_stream
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
-from isomer.timing import record_stages, timed
+from isomer.system.timing import record_stages, timed
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -40,7 +40,7 @@ STAGES = (
     *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "memory"),
     *("smoothing", "interpolation", "detail", "tracking", "upsample", "edges", "overlay and encode", "other"),
 )
-"""Stages of the pipeline, in order; `isomer.timing` marks them there. They overlap, so it takes less than their sum.
+"""Stages of the pipeline, in order; `system.timing` marks them there. They overlap, so it takes less than their sum.
 
 Those from flow to smoothing run on key frames, the networks only where the memory is stale; interpolation runs on the
 other frames. Matching is the flow between them.

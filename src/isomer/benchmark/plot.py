@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from isomer.files import atomic_path
+from isomer.system.files import atomic_path
 
 
 def plot_stages(summaries: Sequence[dict[str, Any]], path: str | Path) -> None:

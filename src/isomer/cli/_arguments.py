@@ -14,8 +14,8 @@ from types import MappingProxyType
 from typing import Any, TypeVar
 
 from isomer.errors import InputError, printable
-from isomer.option_group import Option, OptionGroup, get_options
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options.option_group import Option, OptionGroup, get_options
 from isomer.serve.options import Limits
 
 _Group = TypeVar("_Group", bound=OptionGroup)
@@ -30,11 +30,8 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),
         *("background", "fit", "invert", "behind", "outline", "premultiplied"),
     ),
-    "Speed and quality": (
-        *("quality", "model", "size", "tracking", "detail", "appearance", "key_interval"),
-        *("views", "passes", "smoothing", "device"),
-    ),
-    "Advanced": ("backend", "precision", "flow", "max_step", "batch", "ahead", "max_pixels"),
+    "Speed and quality": (*("quality", "model", "size", "tracking", "detail", "key_interval", "smoothing", "device"),),
+    "Advanced": ("backend", "precision", "flow", "batch", "ahead", "max_pixels"),
 }
 """Options of a video by the title of their group in the help, in the order of the help."""
 
@@ -125,6 +122,8 @@ def _add_option(group: argparse._ArgumentGroup, name: str, option: Option) -> No
     text = _TEXTS.get(name, option.description).replace("%", "%%")
     default = f" (default: {option.default_text})" if option.default_text else ""
     flag = option_flag(name)
+    if option.is_hidden:
+        text, default = argparse.SUPPRESS, ""
     if name == "formats":
         add_format_argument(group, option.default, text + default)
     elif option.kind is bool and option.default:
@@ -141,7 +140,7 @@ def _add_option(group: argparse._ArgumentGroup, name: str, option: Option) -> No
             default=option.default,
             type=lambda value: convert(value, option.kind),
             metavar=option.metavar or "N",
-            help=text + default,
+            help=text + default if default else text,
         )
     is_advanced = group.title in {*HELP_GROUPS, _LIMITS} and name not in _MAIN_OPTIONS
     group._group_actions[-1].is_advanced = is_advanced  # type: ignore[attr-defined]

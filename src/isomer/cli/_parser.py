@@ -10,9 +10,9 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any, NoReturn
 
-from isomer.addresses import hide_credentials, refuse_address
 from isomer.cli._aliases import modernize
 from isomer.errors import InputError, printable
+from isomer.system.addresses import hide_credentials, refuse_address
 
 _COMMON_FLAGS = {"--quiet", "--verbose", "--json", "--help"}  # flags of every command, which its short help leaves out
 

@@ -51,7 +51,7 @@ def run(arguments: argparse.Namespace) -> int:
 
     from isomer.batch import BatchOptions, Resources, VideoState, segment_batch
     from isomer.batch.manifest import read_settings
-    from isomer.progress import Progress
+    from isomer.system.progress import Progress
 
     options, bar = parse_options(BatchOptions, arguments), None
     with ExitStack() as stack:
@@ -83,5 +83,6 @@ def run(arguments: argparse.Namespace) -> int:
         **vars(summary),
     )
     stored = read_settings(summary.manifest)  # a batch of an earlier version goes on with its own weights
-    mention_terms(arguments, VideoOptions(**{name: stored.get(name) for name in ("model", "detail", "appearance")}))
+    weights = {name: stored.get(name) for name in ("model", "detail", "appearance")}
+    mention_terms(arguments, VideoOptions.from_dict(weights))
     return 1 if summary.failed else 0

@@ -16,8 +16,8 @@ from typing import Any
 from isomer.cli._arguments import add_options, convert, parse_options, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.errors import InputError, require
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
+from isomer.options.option_group import get_options
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -44,7 +44,7 @@ def run(arguments: argparse.Namespace) -> int:
 
     from isomer.benchmark import BenchmarkOptions, benchmark, machine
     from isomer.benchmark.plot import plot_stages
-    from isomer.files import atomic_path
+    from isomer.system.files import atomic_path
 
     benchmark_options = parse_options(BenchmarkOptions, arguments)
     configurations = [parse_options(SegmenterOptions, arguments)]

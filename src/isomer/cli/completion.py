@@ -22,8 +22,8 @@ def run(arguments: argparse.Namespace) -> int:
     import shtab
 
     from isomer.cli.main import build_parser
-    from isomer.option_group import get_options
     from isomer.options import VideoOptions
+    from isomer.options.option_group import get_options
 
     parser = build_parser()
     options = get_options(VideoOptions)

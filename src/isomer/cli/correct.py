@@ -20,8 +20,8 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.errors import InputError
-from isomer.files import local_path
 from isomer.options import VideoOptions
+from isomer.system.files import local_path
 
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction
@@ -81,8 +81,8 @@ def run(arguments: argparse.Namespace) -> int:
 def _parse_corrections(
     arguments: argparse.Namespace, project: Project, video: Path, max_pixels: int
 ) -> list[Correction]:
+    from isomer.editing.correction_parser import parse_corrections
     from isomer.media import open_frames
-    from isomer.objects.correction_parser import parse_corrections
 
     return parse_corrections(
         project.frame_times,

@@ -60,8 +60,8 @@ def run(arguments: argparse.Namespace) -> int:
         return 0
     network = create_model(arguments.model)
     if arguments.int8:
+        from isomer.pipeline.calibration import calibration_samples
         from isomer.runtime.quantization import export_int8
-        from isomer.segment.calibration import calibration_samples
 
         samples = calibration_samples(network, arguments.int8, max_pixels)
         frames, mean, similarity = export_int8(network, out, samples)

@@ -67,7 +67,7 @@ def run(arguments: argparse.Namespace) -> int:
 
     options = parse_options(VideoOptions, arguments)
     port = parse_options(ServerOptions, arguments).port
-    names = choose_formats(options.formats, arguments.out, options.background, options.behind, options.outline)
+    names = choose_formats(options, arguments.out).formats
     confirm_overwrite(arguments, arguments.out, formats=names)
     formats = [find_format(name) for name in dict.fromkeys(names)]
     latencies = []
@@ -112,7 +112,7 @@ def _open_page(arguments: argparse.Namespace, port: int, options: VideoOptions, 
     from isomer.pipeline.outputs import choose_formats
     from isomer.serve.live_page import LivePage
 
-    names = choose_formats(options.formats, None, options.background, options.behind, options.outline)
+    names = choose_formats(options, None).formats
     if names is VideoOptions.formats or options.background == "transparent":
         names, options = ["cutout"], replace(options, background=VideoOptions.background)
     output_format = find_format(names[0])

@@ -21,13 +21,13 @@ from pathlib import Path
 from typing import NoReturn
 
 import isomer.cli
-from isomer.addresses import hide_credentials
 from isomer.cli._arguments import find_option_with_value, help_group, option_flag, spell_options
 from isomer.cli._parser import CommandParser, HelpFormatter, Parser, format_commands
 from isomer.cli._signals import TerminationHandler
 from isomer.errors import ArgumentError, ArgumentWarning, InputError, brief, printable, require, suggestion
-from isomer.files import suggest_file
-from isomer.process_settings import let_idle_threads_sleep, return_large_blocks
+from isomer.system.addresses import hide_credentials
+from isomer.system.files import suggest_file
+from isomer.system.process_settings import let_idle_threads_sleep, return_large_blocks
 
 _COMMANDS = sorted(
     (

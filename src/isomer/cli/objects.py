@@ -19,8 +19,8 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options.option_group import get_options
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -18,10 +18,10 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.errors import printable
-from isomer.formats import PREDICTIONS
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
-from isomer.output_settings import output_settings, resume_options
+from isomer.options.option_group import get_options
+from isomer.options.output_settings import output_settings, resume_options
+from isomer.system.stored_formats import PREDICTIONS
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

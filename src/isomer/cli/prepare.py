@@ -54,7 +54,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.datasets.prepare import prepare_sequences, prepare_stills
     from isomer.datasets.splits import select_sequences
     from isomer.errors import InputError, printable
-    from isomer.progress import Progress
+    from isomer.system.progress import Progress
 
     max_pixels = max_pixels_of(arguments)
     if arguments.stills:

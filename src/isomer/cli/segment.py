@@ -51,18 +51,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Segment the video and print the names of the outputs."""
     started = time.perf_counter()  # before the imports, which the user waits for too
-    from isomer.pipeline import segment_video
     from isomer.pipeline.outputs import choose_formats
+    from isomer.pipeline.video import write_video
 
-    arguments.formats = choose_formats(
-        arguments.formats, arguments.out, arguments.background, arguments.behind, arguments.outline
-    )
-    options = parse_options(VideoOptions, arguments)
+    options = choose_formats(parse_options(VideoOptions, arguments), arguments.out)
     confirm_overwrite(arguments, arguments.out, formats=options.formats)
     _mention_project(arguments.input)
-    summary = segment_video(
-        arguments.input, arguments.out, **options.as_dict(VideoOptions), at=arguments.at, progress=not arguments.quiet
-    )
+    summary = write_video(arguments.input, arguments.out, options, arguments.at, progress=not arguments.quiet)
     summary = replace(summary, seconds=time.perf_counter() - started)
     rate = summary.frames / summary.seconds
     written = ", ".join(map(str, summary.outputs))

@@ -47,7 +47,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 def _token(file: Path | None) -> str | None:
     from isomer.errors import InputError
-    from isomer.files import decode_text
+    from isomer.system.files import decode_text
 
     if file is None:
         return os.environ.get("ISOMER_TOKEN") or None

@@ -64,10 +64,10 @@ def run(arguments: argparse.Namespace) -> int:
     import numpy as np
 
     from isomer.errors import InputError
-    from isomer.progress import Progress
     from isomer.synthetic.car_scene import draw_scene
     from isomer.synthetic.clip import SceneSource, write_clip, write_sequence
     from isomer.synthetic.scene_sampler import SceneSampler
+    from isomer.system.progress import Progress
 
     size = _size(arguments.size)
     if bool(arguments.cutouts) != bool(arguments.backgrounds):

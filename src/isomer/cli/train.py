@@ -24,7 +24,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Train the network, or only check the config."""
-    from isomer.process_settings import keep_freed_memory
+    from isomer.system.process_settings import keep_freed_memory
     from isomer.training.config import load_config
     from isomer.training.dry_run import describe
     from isomer.training.loop import train

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from isomer.errors import InputError
-from isomer.files import atomic_path
+from isomer.system.files import atomic_path
 
 _NAME = "labels.tsv"
 

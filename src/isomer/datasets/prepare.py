@@ -20,14 +20,14 @@ from isomer.datasets.images import pair_with_masks
 from isomer.datasets.masks import read_image_with_mask
 from isomer.datasets.sequences import ESTIMATOR_NOTE, VideoSequence, flo_files, flow_folder, read_estimator
 from isomer.errors import InputError
-from isomer.files import FileTransaction, atomic_path, report_write_errors
 from isomer.flow import create_flow
 from isomer.flow.kitti import write_kitti_flow
-from isomer.formats import made_later
 from isomer.media import Frame
 from isomer.media.images.files import MAX_PIXELS, read_image, write_image
 from isomer.options import FLOWS
-from isomer.processes import process_pool
+from isomer.system.files import FileTransaction, atomic_path, report_write_errors
+from isomer.system.processes import process_pool
+from isomer.system.stored_formats import made_later
 
 Item = VideoSequence | tuple[Path, Path]
 """A sequence, or an image and its mask."""

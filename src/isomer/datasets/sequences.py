@@ -19,9 +19,9 @@ from isomer.errors import InputError
 from isomer.flow import Flow
 from isomer.flow.flo import read_flo
 from isomer.flow.kitti import read_kitti_flow
-from isomer.formats import PREPARED_DATA
 from isomer.media.frame_names import parse_frame_names
 from isomer.media.images.files import MAX_PIXELS
+from isomer.system.stored_formats import PREPARED_DATA
 
 ESTIMATOR_NOTE = "estimator.txt"
 """File beside stored flow with the name of its estimator: flow of two estimators must not mix."""

@@ -7,8 +7,8 @@ from pathlib import Path, PurePosixPath
 from typing import TypeVar
 
 from isomer.errors import InputError, reason, suggestion
-from isomer.files import decode_text, unquote
 from isomer.media.images.files import IMAGE_SUFFIXES
+from isomer.system.files import decode_text, unquote
 
 DAVIS16_VAL = (
     "blackswan",

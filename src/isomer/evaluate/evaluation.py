@@ -14,7 +14,7 @@ from isomer.evaluate.protocols import Protocol, get_protocol
 from isomer.evaluate.results import Evaluation, SequenceResult, summarize_method
 from isomer.evaluate.scoring import MEASURES, score_sequence
 from isomer.media.images.files import MAX_PIXELS
-from isomer.processes import process_pool
+from isomer.system.processes import process_pool
 
 ZVOS_MEASURES = ("J", "F")
 VSOD_MEASURES = ("MAE", "S", "Fbeta", "E")

@@ -14,7 +14,7 @@ from isomer.datasets.masks import Mask
 from isomer.errors import printable, require
 from isomer.evaluate.reading import PredictionReader
 from isomer.evaluate.results import Evaluation
-from isomer.files import atomic_path
+from isomer.system.files import atomic_path
 
 _LOWER_IS_BETTER = ("MAE", "T")
 _WORST = 12

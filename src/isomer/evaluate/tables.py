@@ -12,7 +12,7 @@ from typing import Any
 
 from isomer.errors import InputError, printable
 from isomer.evaluate.results import Evaluation, MethodResult
-from isomer.files import FileTransaction, report_write_errors
+from isomer.system.files import FileTransaction, report_write_errors
 
 _FORMATS = (".csv", ".json", ".tex")
 _PERCENT = ("J&F", "J", "F", "T")

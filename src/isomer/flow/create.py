@@ -5,8 +5,8 @@ from __future__ import annotations
 from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import FlowEstimator
 from isomer.flow.raft import RAFTFlow
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
+from isomer.options.option_group import get_options
 from isomer.runtime import Runtime
 
 

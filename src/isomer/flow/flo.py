@@ -8,10 +8,10 @@ from pathlib import Path
 import numpy as np
 
 from isomer.errors import InputError
-from isomer.files import atomic_path, report_write_errors
 from isomer.flow.estimator import Flow
 from isomer.media import Frame
 from isomer.media.images.files import read_bytes
+from isomer.system.files import atomic_path, report_write_errors
 
 _HEADER = struct.Struct("<4sii")  # tag, width, height; then u and v of each pixel, float32, row by row
 _TAG = b"PIEH"

@@ -8,9 +8,9 @@ import cv2
 import numpy as np
 
 from isomer.errors import InputError
-from isomer.files import atomic_path, report_write_errors
 from isomer.flow import Flow
 from isomer.media.images.files import decode_unchanged, read_bytes
+from isomer.system.files import atomic_path, report_write_errors
 
 
 def write_kitti_flow(path: str | Path, flow: Flow) -> None:

@@ -15,8 +15,8 @@ from isomer.media.annotations.pairing import pair_with_video, trim_to_masks
 from isomer.media.annotations.source import open_masks
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.formats import find_format, open_outputs, output_paths, warn_unused_options
+from isomer.media.writing.frames import warn_if_empty, write_frames
 from isomer.media.writing.rendering import RenderOptions
-from isomer.media.writing.stream import warn_if_empty, write_frames
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 
 _FORMATS = {

@@ -8,9 +8,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Probability
+from isomer.masks import Probability, probability_from_uint8
 from isomer.media.lazy import LazyArray
-from isomer.spool import probability_from_uint8
 
 _MAX_EDGE = 0.25  # largest difference to the threshold, in probability, at which a pixel is partly transparent
 

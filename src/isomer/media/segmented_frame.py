@@ -13,13 +13,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import MissingPackageError
+from isomer.masks import probability_to_uint8
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
 from isomer.media.lazy import lazy_field
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
-from isomer.object_names import CATEGORY_IDS
 from isomer.options import VideoOptions
-from isomer.spool import probability_to_uint8
+from isomer.options.object_names import CATEGORY_IDS
 
 if TYPE_CHECKING:
     from supervision import Detections  # type: ignore[import-not-found, unused-ignore]

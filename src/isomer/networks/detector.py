@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.media.images.resize import network_size
-from isomer.object_names import CATEGORY_IDS
+from isomer.options.object_names import CATEGORY_IDS
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
 from isomer.weights import NETWORKS

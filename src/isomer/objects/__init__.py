@@ -1,1 +1,1 @@
-"""Track, select and correct the objects of a video."""
+"""The objects of a video: what they are, which ones are chosen, and how they are tracked."""

@@ -11,9 +11,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.media.images.files import decode_gray, encode_image
 from isomer.media.labels import object_ids, resize_labels
-from isomer.object_names import CATEGORY_IDS
+from isomer.options.object_names import CATEGORY_IDS
 
 
 @dataclass(frozen=True)
@@ -48,26 +47,6 @@ class LazyMaps(MapSequence):
         return self._read(position)
 
 
-class EditedMaps(MapSequence):
-    """Maps of the frames of a video with changes, which are stored separately."""
-
-    def __init__(self, maps: MapSequence) -> None:
-        self.edited: dict[int, bytes] = {}  # PNG files, to save memory
-        if isinstance(maps, EditedMaps):
-            self.edited |= maps.edited
-            maps = maps._maps
-        self._maps: MapSequence = maps
-
-    def __len__(self) -> int:
-        return len(self._maps)
-
-    def __getitem__(self, position: int, /) -> NDArray[np.uint8]:
-        return decode_gray(self.edited[position], "map") if position in self.edited else self._maps[position]
-
-    def __setitem__(self, position: int, values: NDArray[np.uint8]) -> None:
-        self.edited[position] = encode_image(values)
-
-
 # Keys in files that are not the names of the fields.
 _KEYS = {"id": "number", "best_frame": "clearest", "name": "category"}
 
@@ -85,7 +64,7 @@ class TrackedObject:
     best_frame: int  # index of the frame in which the object is the largest, if possible apart from others
     # bounding box in the best frame as (x, y, width, height), fractions of the frame
     box: tuple[float, float, float, float]
-    name: str | None = None  # such as "person", if the detector has found the object; see `isomer.object_names`
+    name: str | None = None  # such as "person", if the detector has found the object; see `isomer.options.object_names`
 
     @property
     def title(self) -> str:
@@ -151,11 +130,6 @@ def add_object(object_id: int, frame: FrameTime, box: tuple[float, float, float,
     """Return an object that a correction adds on a frame; `update_object` then reads its times and box from masks."""
     span = frame.index, frame.index
     return TrackedObject(object_id, 1, frame.time, frame.time, (span,), 0.0, frame.index, box or (0.0, 0.0, 1.0, 1.0))
-
-
-def next_id(ids: Iterable[int]) -> int:
-    """Return the ID of a new object, at most 255."""
-    return min(max(ids, default=0) + 1, 255)
 
 
 def update_objects(

@@ -12,8 +12,8 @@ from isomer.errors import ArgumentError
 from isomer.flow.warp import resize_map
 from isomer.media import Frame, LabelMap, SegmentedFrame
 from isomer.media.labels import extend_labels, object_ids, resize_labels
-from isomer.object_selector import FramePoint, FrameReference, ObjectName, parse_selector
 from isomer.objects.tracked_object import FrameTime, MapSequence, TrackedObject
+from isomer.options.object_selector import FramePoint, FrameReference, ObjectName, parse_selector
 
 _SHORT_SIDE = 256  # short side of label maps in pixels: that of the flow along which objects are tracked
 _MAX_DISTANCE = 3  # pixels of a label map within which a pixel without a label belongs to the nearest object

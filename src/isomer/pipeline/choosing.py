@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from functools import partial
 
+from isomer.editing.shots import list_shots, read_images
 from isomer.flow.shot import Shot
 from isomer.media import Frame
 from isomer.networks.detector import load_detector
-from isomer.object_names import find_name
-from isomer.object_selector import list_names
+from isomer.objects.detection.choice import Choice, Wish, choose
+from isomer.objects.detection.sightings import detect_in_frame, is_named_again, sample_positions
+from isomer.objects.detection.things import Thing, link_sightings
+from isomer.objects.rules import RULES, TRACKING
 from isomer.options import VideoOptions
+from isomer.options.object_names import find_name
+from isomer.options.object_selector import list_names
 from isomer.runtime import Runtime
-from isomer.tracking.choice import Choice, Wish, choose
-from isomer.tracking.rules import RULES, TRACKING
-from isomer.tracking.shots import list_shots, read_images
-from isomer.tracking.sources import detect_in_frame, is_named_again, sample_positions
-from isomer.tracking.things import Thing, link_sightings
 
 _SAMPLING = {"fast": (TRACKING.look_ahead, 1)}  # from further away, the tracker could not trace a thing back
 _USUAL_SAMPLING = 40, 3

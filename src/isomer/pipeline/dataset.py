@@ -12,15 +12,15 @@ from isomer.datasets.images import list_images
 from isomer.datasets.layouts import find_frame_folders
 from isomer.datasets.splits import select_sequences
 from isomer.errors import InputError
-from isomer.files import atomic_path
-from isomer.formats import PREDICTIONS
 from isomer.media import OUTPUT_FORMATS, FrameSource, open_frames, open_output
 from isomer.media.images.files import read_gray
 from isomer.media.reading.sampling import SampledFrames
-from isomer.media.writing.stream import write_frames
+from isomer.media.writing.frames import write_frames
 from isomer.options import VideoOptions
-from isomer.output_settings import is_same_setting
+from isomer.options.output_settings import is_same_setting
 from isomer.pipeline.segmenter import Segmenter
+from isomer.system.files import atomic_path
+from isomer.system.stored_formats import PREDICTIONS
 
 SETTINGS = "predictions.json"
 """Name of the file with the options of the maps."""

@@ -3,31 +3,34 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator
 from contextlib import closing
+from dataclasses import replace
 from itertools import starmap
 from pathlib import Path
+from typing import TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentWarning
+from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame, open_outputs
 from isomer.media.labels import object_ids
-from isomer.media.writing.stream import warn_if_empty, write_frames
+from isomer.media.writing.frames import warn_if_empty, write_frames
 from isomer.objects.tracked_object import LazyMaps, MapSequence
-from isomer.options import VideoOptions, parse_crop
+from isomer.options import VideoOptions
 from isomer.pipeline.points import Location, select_at_points
 from isomer.pipeline.store import create_results, load_stream
-from isomer.prefetch import prefetch
-from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.segment.edges import EdgeRefiner
-from isomer.segment.stream import Stream
-from isomer.spool import probability_from_uint8, probability_to_uint8
+from isomer.stream.edge_refiner import EdgeRefiner
+from isomer.stream.stream import Stream
+from isomer.system.prefetch import prefetch
+from isomer.system.progress import Progress
 
 SegmentedFrames = Generator[SegmentedFrame, None, None]
+_Options = TypeVar("_Options", bound=VideoOptions)
 
 _LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have found an object
 
@@ -89,17 +92,18 @@ def read_results(
     """Yield the segmented frames of a video from its results; for arguments see `segment_frames` and `EdgeRefiner`."""
     maps = select_maps(results, options)
     selected = results.objects.select(options.keep, options.drop) if options.needs_tracking else None
-    window = None if options.crop is None else parse_crop(str(options.crop))
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
     runtime = Runtime.from_options(options)
-    refine_edges = EdgeRefiner(edges, runtime, window, keeps_network, is_tracked=results.is_tracked).start_video()
+    refine_edges = EdgeRefiner(
+        edges, runtime, options.window, keeps_network, is_tracked=results.is_tracked
+    ).start_video()
 
     def refine(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
         if not results.has_old_edges or options.edges == "map":
             return refine_edges(frame, values)
         from isomer._legacy.edges import restore_old_edges
 
-        return restore_old_edges(refine_edges(frame, values), values, window)
+        return restore_old_edges(refine_edges(frame, values), values, options.window)
 
     segmented: Iterator[SegmentedFrame] = starmap(refine, zip(frames, maps, strict=True))
     if options.objects or options.names:
@@ -132,27 +136,19 @@ def write_outputs(
         return write_frames(segmented_frames, writers)
 
 
-def choose_formats(
-    formats: Sequence[str],
-    output: str | Path | None,
-    background: str | Path,
-    behind: str | Path | None = None,
-    outline: str | None = None,
-) -> Sequence[str]:
-    """Return the output formats: if none is given, one with the suffix of the output that shows the given layers."""
-    if formats is not VideoOptions.formats:
-        return formats
-    has_background = background != VideoOptions.background or behind is not None
-    has_layers = has_background or outline is not None
-    if has_layers:
-        formats = ["composite" if has_background else "cutout"]
-    if output is None or not (suffix := Path(output).suffix.lower()) or Path(output).is_dir():
-        return formats
+def choose_formats(options: _Options, output: str | Path | None) -> _Options:
+    """Return options with formats: if none is given, one with the suffix of the output that shows the given layers."""
+    if options.formats is not VideoOptions.formats:
+        return options
+    has_background = options.background != VideoOptions.background or options.behind is not None
+    has_layers = has_background or options.outline is not None
+    names = ["composite" if has_background else "cutout"] * has_layers
+    suffix = "" if output is None or Path(output).is_dir() else Path(output).suffix.lower()
     if (has_background and suffix == ".mov") or (has_layers and suffix == ".mkv"):  # which hold H.264 too
-        return ["composite"]
-    names = [name for name, form in OUTPUT_FORMATS.items() if Path(form.suffix).suffix == suffix]
-    names.sort(key=lambda name: has_layers and not OUTPUT_FORMATS[name].shows_layers)
-    return names[:1] or formats
+        names = ["composite"]
+    elif fitting := [name for name, form in OUTPUT_FORMATS.items() if suffix and Path(form.suffix).suffix == suffix]:
+        names = [min(fitting, key=lambda name: has_layers and not OUTPUT_FORMATS[name].shows_layers)]
+    return replace(options, formats=names) if names else options
 
 
 def _count_emptied(results: Results, options: VideoOptions) -> int:

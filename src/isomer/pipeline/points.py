@@ -6,15 +6,15 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
+from isomer.editing.session import Session
 from isomer.errors import ArgumentError
 from isomer.media import Frame, FrameSource
 from isomer.media.reading.sampling import resolve_timecode
-from isomer.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
+from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.pipeline.store import finish_tracking, open_session
 from isomer.results import Results
-from isomer.tracking.session import Session
 
 _Options = TypeVar("_Options", bound=VideoOptions)
 

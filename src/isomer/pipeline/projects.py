@@ -16,18 +16,18 @@ from pathlib import Path
 import numpy as np
 
 from isomer.errors import ArgumentError, InputError
-from isomer.files import FileTransaction, report_write_errors
+from isomer.masks import probability_to_uint8
 from isomer.media import Frame, FrameSource, open_frames
 from isomer.media.annotations.pairing import pair_with_video
 from isomer.media.annotations.source import open_masks
 from isomer.media.labels import resize_labels
 from isomer.media.reading.sampling import SampledFrames
-from isomer.object_selector import list_names, parse_time
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject, objects_in
 from isomer.objects.video_objects import VideoObjects, tracking_size
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options.object_selector import list_names, parse_time
+from isomer.options.option_group import get_options
 from isomer.pipeline.store import finish_tracking, identify_objects, open_session
 from isomer.results import Results
 from isomer.results.project import (
@@ -40,7 +40,8 @@ from isomer.results.project import (
     save_project,
 )
 from isomer.results.project_video import is_same_video
-from isomer.spool import Spool, probability_to_uint8
+from isomer.system.files import FileTransaction, report_write_errors
+from isomer.system.spool import Spool
 from isomer.weights import EARLIER_MODEL
 
 # These options do not change the stored results: they choose the hardware, or edges, which are refined again.

@@ -2,86 +2,48 @@
 
 from __future__ import annotations
 
-import warnings
-from collections.abc import Callable, Generator, Iterator, Sequence
-from contextlib import closing
+from collections.abc import Generator, Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from isomer.errors import InputError
-from isomer.flow import FlowEstimator
-from isomer.flow.backward import add_backward_flow
-from isomer.masks import Probability
-from isomer.media import Frame, SegmentedFrame
-from isomer.object_selector import format_point
-from isomer.option_group import document_options, get_options
-from isomer.options import SegmenterOptions, VideoOptions
+from isomer.media import SegmentedFrame
+from isomer.options import VideoOptions
+from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
+from isomer.options.option_group import get_options
 from isomer.pipeline.outputs import segment_frames
 from isomer.pipeline.points import Location, check_location
-from isomer.pipeline.store import create_results, load_stream
-from isomer.runtime import Backend, Runtime
-from isomer.segment.fork_guard import check_process
-from isomer.segment.frames import CheckedFrames, open_capture
-from isomer.segment.key_frames import FrameMaps, Prediction
-from isomer.segment.network_input import NetworkInput
-from isomer.spool import probability_from_uint8
+from isomer.pipeline.store import load_stream
+from isomer.runtime import Runtime
+from isomer.stream.checked_frames import CheckedFrames, open_capture
+from isomer.stream.fork_guard import check_process
+from isomer.stream.network_input import NetworkInput
 
 if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
-    from isomer.segment.frames import Frames
-
-_Item = TypeVar("_Item")
-_Converted = TypeVar("_Converted")
+    from isomer.stream.checked_frames import Frames
 
 
-@document_options(SegmenterOptions)
+@show_keywords(SegmenterKeywords)
 class Segmenter:
     """Segment the main object of a video, frame by frame.
 
     Several threads may use one segmenter; it processes one video at a time. It does not work in a forked process.
 
     Args:
-        options: see `isomer.options.SegmenterOptions`, a keyword each.
-        keep: Objects to keep in place of the main one: names such as `"dog"`, IDs, points or rules.
-        drop: Objects to leave out; values as for `keep`.
-        names: Whether frames get the `labels` and `names` of their objects; it downloads a detector once.
-        commercial: Whether to refuse weights that rule out paid work; the default ones allow it.
+        model: Name of a model; a checkpoint, ONNX or OpenVINO file; or an Isomer network.
+        **options: Those of `isomer.options.SegmenterOptions`, and `keep`, `drop`, `names` and `commercial`.
 
     Raises:
         InputError: The model or the device does not exist, an option is invalid, or this process is a fork of one with
             a segmenter.
     """
 
-    def __init__(
-        self,
-        model: str | Path | Isomer | None = SegmenterOptions.model,
-        *,
-        quality: str = SegmenterOptions.quality,
-        size: int | None = SegmenterOptions.size,
-        backend: str | Backend = SegmenterOptions.backend,
-        device: str = SegmenterOptions.device,
-        flow: str | FlowEstimator | None = SegmenterOptions.flow,
-        max_step: int = SegmenterOptions.max_step,
-        key_interval: int | None = SegmenterOptions.key_interval,
-        views: int | None = SegmenterOptions.views,
-        smoothing: float | None = SegmenterOptions.smoothing,
-        passes: int | None = SegmenterOptions.passes,
-        detail: int | None = SegmenterOptions.detail,
-        appearance: int | None = SegmenterOptions.appearance,
-        tracking: int | None = SegmenterOptions.tracking,
-        precision: str | None = SegmenterOptions.precision,
-        edges: str = SegmenterOptions.edges,
-        crop: str | Sequence[int] | None = SegmenterOptions.crop,
-        batch: int = SegmenterOptions.batch,
-        ahead: int = SegmenterOptions.ahead,
-        keep: Sequence[str | int] = VideoOptions.keep,
-        drop: Sequence[str | int] = VideoOptions.drop,
-        names: bool = VideoOptions.names,
-        commercial: bool = VideoOptions.commercial,
-    ):
-        keep, drop = (list(map(format_point, texts)) if isinstance(texts, list) else texts for texts in (keep, drop))
-        self._options = VideoOptions.from_dict(locals())
+    def __init__(self, model: str | Path | Isomer | None = None, **options: Unpack[SegmenterKeywords]) -> None:
+        self._options = read_keywords("Segmenter", options, SegmenterKeywords, model=model)
         check_process()
         self.runtime = Runtime.from_options(self._options)
         self._stream = load_stream(self._options)
@@ -118,23 +80,12 @@ class Segmenter:
         """Yield each frame of a camera at once, with the networks' newest result, moved along the flow.
 
         The networks run in another thread and skip frames, so fast limbs can lag and two runs differ. The arguments
-        are those of a call of the segmenter. `tracking`, `smoothing`, `passes`, `batch` and `ahead` have no effect.
+        are those of a call of the segmenter. `tracking`, `smoothing`, `batch` and `ahead` have no effect.
         """
         _check_threshold(object_threshold)
         if self._options.needs_tracking:
             raise InputError("Segmenter.live: keep, drop and names need the whole video; leave them out")
-        return self._stream.follow(frames, object_threshold)
-
-    def predict_maps(self, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
-        """Yield the probability maps of all objects before they are resized, and the flow to the frame before."""
-        if self._options.uses_detector:
-            return self._read_maps(self._check(frames), flow)
-        return _convert(FrameMaps.to_prediction, self._stream.predict_maps(frames, flow=flow))
-
-    def predict(self, frames: Frames) -> Generator[tuple[Frame, Probability], None, None]:
-        """Yield (frame, probability map); deprecated, a call of the segmenter returns both."""
-        warnings.warn("Segmenter.predict: deprecated; use segmenter(frames)", DeprecationWarning, stacklevel=2)
-        return _convert(lambda frame: (frame, frame.probability), self(frames))
+        return self._stream.segment(frames, object_threshold, is_live=True)
 
     def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
         """Yield the network input of each key frame, without running the network."""
@@ -151,21 +102,7 @@ class Segmenter:
             raise InputError(f"frames: these options read them several times; {remedy}")
         return CheckedFrames(frames)
 
-    def _read_maps(self, frames: CheckedFrames, has_flow: bool) -> Generator[Prediction, None, None]:
-        with create_results(frames, self._options, stream=self._stream) as results:
-            flows = add_backward_flow(frames) if has_flow else ((frame, None) for frame in frames)
-            for (frame, flow), values in zip(flows, results.maps, strict=True):
-                yield Prediction(frame, probability_from_uint8(values), flow)
-
 
 def _check_threshold(object_threshold: float | None) -> None:
     if object_threshold is not None:
         get_options(VideoOptions)["threshold"].check("object_threshold", object_threshold)
-
-
-def _convert(
-    function: Callable[[_Item], _Converted], stream: Generator[_Item, None, None]
-) -> Generator[_Converted, None, None]:
-    """Like `map`, but closing the result ends the threads of the stream."""
-    with closing(stream):
-        yield from map(function, stream)

@@ -8,24 +8,26 @@ from dataclasses import replace
 
 import numpy as np
 
+from isomer.editing.session import Session
 from isomer.flow import Flow
 from isomer.flow.backward import add_backward_flow
+from isomer.masks import probability_from_uint8
 from isomer.media import Frame
 from isomer.networks.detector import load_detector, try_detector
+from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, objects_in
+from isomer.objects.tracking.named import Search
 from isomer.objects.video_objects import VideoObjects
-from isomer.objects.video_tracker import VideoTracker
-from isomer.options import VideoOptions, parse_crop
+from isomer.options import VideoOptions
 from isomer.pipeline.choosing import choose_things, read_wish
-from isomer.progress import Progress
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.segment.frames import CheckedFrames
-from isomer.segment.key_frames import FrameMaps
-from isomer.segment.stream import Stream
-from isomer.spool import Spool, probability_from_uint8
-from isomer.tracking.named import Search
-from isomer.tracking.session import Session
+from isomer.stream.checked_frames import CheckedFrames
+from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.loop import MapTask
+from isomer.stream.stream import Stream
+from isomer.system.progress import Progress
+from isomer.system.spool import Spool
 
 _SEEKING = 0.2  # fraction of the time that the detector takes, roughly
 
@@ -84,9 +86,8 @@ def fill_results(
         on_progress(len(results) + _SEEKING * max(searched - len(results), 0))
 
     if options.uses_detector or (options.may_name and try_detector(Runtime.from_options(options), "naming")):
-        window = None if options.crop is None else parse_crop(str(options.crop))
         wish = read_wish(options, only_selected)
-        choices = choose_things(CheckedFrames(frames, window), options, wish, report)
+        choices = choose_things(CheckedFrames(frames, options.window), options, wish, report)
         search = Search(choices, has_votes=wish.needs_main)
 
     def store(maps: FrameMaps) -> FrameMaps:
@@ -96,7 +97,9 @@ def fill_results(
         return maps
 
     results.is_tracked = stream.tracks
-    with closing(stream.predict_maps(frames, flow=not stream.tracks, search=search)) as predicted:
+    with closing(
+        stream.draw_maps(frames, MapTask(has_objects=True, has_flow=not stream.tracks, search=search))
+    ) as predicted:
         if stream.tracks:
             _store_tracked_objects(map(store, predicted), results)
         else:

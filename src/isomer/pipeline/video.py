@@ -4,21 +4,19 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from isomer.errors import ArgumentError
-from isomer.flow import FlowEstimator
 from isomer.media import find_format, open_frames, output_paths
 from isomer.media.reading.pipe import open_pipe
 from isomer.media.reading.sampling import select_frames
 from isomer.media.writing.formats import warn_unused_options
-from isomer.object_selector import format_point
-from isomer.option_group import document_options
 from isomer.options import VideoOptions
+from isomer.options.keywords import VideoKeywords, read_keywords, show_keywords
+from isomer.options.object_selector import format_point
 from isomer.pipeline.outputs import choose_formats, read_results, segment_frames, write_outputs
 from isomer.pipeline.points import Location, check_location, has_points, resolve_points, select_at_points
 from isomer.pipeline.projects import open_project
@@ -26,8 +24,7 @@ from isomer.results import Results
 from isomer.results.project import is_project
 
 if TYPE_CHECKING:
-    from isomer.model.network import Isomer
-    from isomer.runtime import Backend
+    from typing_extensions import Unpack
 
 _log = logging.getLogger(__name__)
 
@@ -47,56 +44,14 @@ class Summary:
     seconds: float
 
 
-@document_options(VideoOptions)
-def segment_video(  # noqa: D417 (`document_options` adds the options)
+@show_keywords(VideoKeywords)
+def segment_video(
     video: str | Path,
     output: str | Path | None = None,
     *,
-    formats: Sequence[str] = VideoOptions.formats,
-    quality: str = VideoOptions.quality,
-    model: str | Path | Isomer | None = VideoOptions.model,
-    size: int | None = VideoOptions.size,
-    backend: str | Backend = VideoOptions.backend,
-    device: str = VideoOptions.device,
-    flow: str | FlowEstimator | None = VideoOptions.flow,
-    max_step: int = VideoOptions.max_step,
-    key_interval: int | None = VideoOptions.key_interval,
-    views: int | None = VideoOptions.views,
-    smoothing: float | None = VideoOptions.smoothing,
-    passes: int | None = VideoOptions.passes,
-    detail: int | None = VideoOptions.detail,
-    appearance: int | None = VideoOptions.appearance,
-    tracking: int | None = VideoOptions.tracking,
-    precision: str | None = VideoOptions.precision,
-    edges: str = VideoOptions.edges,
-    crop: str | Sequence[int] | None = VideoOptions.crop,
-    batch: int = VideoOptions.batch,
-    ahead: int = VideoOptions.ahead,
-    threshold: float = VideoOptions.threshold,
-    fill_holes: bool = VideoOptions.fill_holes,
-    min_area: int = VideoOptions.min_area,
-    grow: int = VideoOptions.grow,
-    shrink: int = VideoOptions.shrink,
-    feather: float = VideoOptions.feather,
-    stride: int = VideoOptions.stride,
-    objects: bool = VideoOptions.objects,
-    keep: Sequence[str | int] = VideoOptions.keep,
-    drop: Sequence[str | int] = VideoOptions.drop,
-    background: str | Path = VideoOptions.background,
-    fit: str = VideoOptions.fit,
-    premultiplied: bool = VideoOptions.premultiplied,
-    audio: bool = VideoOptions.audio,
-    max_pixels: int = VideoOptions.max_pixels,
-    start: str | int | None = VideoOptions.start,
-    end: str | int | None = VideoOptions.end,
-    fps: str | float | None = VideoOptions.fps,
-    names: bool = VideoOptions.names,
-    commercial: bool = VideoOptions.commercial,
-    invert: bool = VideoOptions.invert,
-    behind: str | Path | None = VideoOptions.behind,
-    outline: str | None = VideoOptions.outline,
     at: Location | None = None,
     progress: bool = False,
+    **options: Unpack[VideoKeywords],
 ) -> Summary:
     """Segment the main object of a video and write an overlay, masks or other outputs.
 
@@ -105,25 +60,30 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             `-` is standard input; a named pipe works too.
         output: File or folder to write; by default next to the video. Several formats need a folder. Without `formats`,
             its suffix, `background`, `behind` and `outline` choose the format. `-` is standard output.
-        options: see `isomer.options.VideoOptions`, a keyword each.
         at: Point on the object with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`, to segment this object
             instead of the main one. Whole numbers are pixels and a frame index; others are fractions and seconds.
         progress: Whether to show a progress bar on standard error.
+        **options: Those of `isomer.options.VideoOptions`.
 
     Raises:
         InputError: The video, the output or an option is invalid; no output is written.
         BrokenPipeError: The output is a pipe, and its reader has left.
     """
-    started, formats = time.perf_counter(), choose_formats(formats, output, background, behind, outline)
-    keep, drop = (list(map(format_point, texts)) if isinstance(texts, list) else texts for texts in (keep, drop))
-    options = VideoOptions.from_dict(locals())
+    return write_video(video, output, read_keywords("segment_video", options, VideoKeywords), at, progress)
+
+
+def write_video(
+    video: str | Path, output: str | Path | None, options: VideoOptions, at: Location | None, progress: bool
+) -> Summary:
+    """Do what `segment_video` describes, with options that have been read."""
+    started, options = time.perf_counter(), choose_formats(options, output)
     if not isinstance(video, (str, Path)):
         raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")
     if at and is_project(video):
         raise ArgumentError("at", at, "not for project files; use isomer correct --add")
     if at:
         check_location(at, options)
-    output_formats = [find_format(name) for name in dict.fromkeys(formats)]
+    output_formats = [find_format(name) for name in dict.fromkeys(options.formats)]
     warn_unused_options(options, output_formats)
     image16 = any(form.needs_image16 for form in output_formats)
     with ExitStack() as stack:
@@ -133,9 +93,9 @@ def segment_video(  # noqa: D417 (`document_options` adds the options)
             frames, results, options = opened.frames, opened.results, opened.project.completed(options)
         else:
             stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_tracking))
-            source = open_frames(video, max_pixels, fps=fps, audio=audio, deep=image16)
+            source = open_frames(video, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
-            frames = select_frames(source, stride, start, end)
+            frames = select_frames(source, options.stride, options.start, options.end)
         keep, drop = (resolve_points(name, getattr(options, name), frames) for name in ("keep", "drop"))
         options = replace(options, keep=keep, drop=drop)
         paths = output_paths(frames, output, output_formats)

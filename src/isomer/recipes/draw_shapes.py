@@ -17,11 +17,11 @@ import numpy as np
 
 from isomer.datasets.images import list_images
 from isomer.errors import InputError
-from isomer.files import create_folder
 from isomer.media.images.files import read_image, write_image
 from isomer.recipes.arguments import run_recipe
 from isomer.synthetic.cutout_images import Cutout
 from isomer.synthetic.scene import Image, Mask
+from isomer.system.files import create_folder
 
 _WIDTH, _HEIGHT = 448, 320  # of the pictures, in pixels
 _MIN_CONTRAST = 40  # between the mean colors of a shape and of what it covers, in levels of 255

@@ -34,11 +34,11 @@ from isomer.media.images.resize import resize_image
 from isomer.networks.detector import Detector
 from isomer.networks.dinov2 import Dinov2
 from isomer.networks.sam2 import Sam2
+from isomer.objects.detection.things import ANIMALS, VEHICLES
+from isomer.objects.geometry import box_around, coverage, draw_box
+from isomer.objects.tracking.close_up import Candidate, CloseUp, place_window
 from isomer.recipes.arguments import run_recipe
 from isomer.synthetic.scene import Image
-from isomer.tracking.close_up import Candidate, CloseUp, place_window
-from isomer.tracking.geometry import box_around, coverage, draw_box
-from isomer.tracking.things import ANIMALS, VEHICLES
 from isomer.weights import NETWORKS
 
 _CLASSES = {"near": {"person"}, "person": {"person"}, "animal": ANIMALS, "vehicle": VEHICLES}
@@ -55,7 +55,7 @@ _KEPT = "kept"
 _COLUMNS, _TILES = 10, 80  # of a sheet
 
 
-class Detection(NamedTuple):
+class DetectedThing(NamedTuple):
     """A thing in a frame."""
 
     name: str
@@ -70,12 +70,12 @@ class Detection(NamedTuple):
         return float(self.score**2 * width * height * np.exp(-4 * distance**2))
 
 
-def select_main_things(kind: str, detections: Sequence[Detection]) -> list[Detection]:
+def select_main_things(kind: str, detections: Sequence[DetectedThing]) -> list[DetectedThing]:
     """Return the important things of a kind, with what people ride and carry, and with the riders of vehicles."""
     candidates = [thing for thing in detections if thing.name in _CLASSES.get(kind, ())]
     excluded = _FURNITURE | ({"person"} if kind == "thing" else set())
     candidates = candidates or [thing for thing in detections if thing.name not in excluded]
-    selected: list[Detection] = []
+    selected: list[DetectedThing] = []
     for thing in sorted(candidates, key=lambda thing: -thing.weight):
         is_important = not selected or thing.weight >= 0.3 * selected[0].weight
         if is_important and all(coverage(other.area, thing.area) < 0.8 for other in selected):
@@ -87,7 +87,7 @@ def select_main_things(kind: str, detections: Sequence[Detection]) -> list[Detec
     return selected + [thing for thing in attached if any(coverage(to.area, thing.area) > 0.3 for to in selected)][:2]
 
 
-def _outline(close_up: CloseUp, thing: Detection) -> Candidate:
+def _outline(close_up: CloseUp, thing: DetectedThing) -> Candidate:
     """Return the one of SAM 2's masks for the box of a thing that fills the box best."""
     x, y, width, height = box = box_around(thing.area)
     candidates = close_up.decode(box=box)
@@ -110,7 +110,7 @@ class Label(NamedTuple):
     verdict: str = _KEPT  # or why it is rejected
 
 
-def find_things(kind: str, detections: Sequence[Detection], salient: Mask) -> list[Detection]:
+def find_things(kind: str, detections: Sequence[DetectedThing], salient: Mask) -> list[DetectedThing]:
     """Return the main things. For a kind that DETR has no names for, they must be where the salient pixels are."""
     things = select_main_things(kind, detections)
     if kind in _CLASSES:
@@ -122,10 +122,10 @@ def find_things(kind: str, detections: Sequence[Detection], salient: Mask) -> li
         return []
     largest = regions == 1 + np.argmax(statistics[1:, cv2.CC_STAT_AREA])
     is_alone = largest.sum() > 0.8 * salient.sum()
-    return [Detection(_UNKNOWN, 1.0, draw_box(box_around(largest), salient.shape))] if is_alone else []
+    return [DetectedThing(_UNKNOWN, 1.0, draw_box(box_around(largest), salient.shape))] if is_alone else []
 
 
-def judge(things: Sequence[Detection], outlines: Sequence[Candidate], salient: Mask) -> str:
+def judge(things: Sequence[DetectedThing], outlines: Sequence[Candidate], salient: Mask) -> str:
     """Return why the outlines of some things are clearly poor, or `kept`."""
     areas = [np.count_nonzero(outline.mask) + 1 for outline in outlines]
     mask = np.any([outline.mask for outline in outlines], 0)
@@ -162,7 +162,9 @@ class Labeller:
         overview, salient = resize_image(image, size), np.zeros(shape, bool)
         if kind not in _CLASSES:
             salient = cv2.resize(measure_salience(self._dinov2, overview), shape[::-1]) > 0.5
-        detections = [Detection(each.name, each.score, draw_box(each.box, shape)) for each in self._detect(overview)]
+        detections = [
+            DetectedThing(each.name, each.score, draw_box(each.box, shape)) for each in self._detect(overview)
+        ]
         if not (things := find_things(kind, detections, salient)):
             return Label({}, verdict="nothing found")
         window, names = place_window(np.any([thing.area for thing in things], 0)), [thing.name for thing in things]

@@ -8,7 +8,7 @@ import torch
 from safetensors.torch import save_file
 from torch import nn
 
-from isomer.files import atomic_path
+from isomer.system.files import atomic_path
 
 
 class TrainingProgress:

@@ -94,7 +94,7 @@ class _Block(nn.Module):
         return attended.view(query.shape)
 
 
-class Encoder(_Part):
+class ImageEncoder(_Part):
     """From an RGB image, uint8 [S, S, 3], to features [1, C, S / s, S / s] at the strides s = 4, 8 and 16."""
 
     def __init__(self, sam: Sam2VideoModel) -> None:
@@ -221,7 +221,7 @@ def _attend(queries: Tensor, keys: Tensor, values: Tensor) -> Tensor:
 
 def _remember(sam: Sam2VideoModel, images: Sequence[Inputs]) -> Iterator[Inputs]:
     """Yield inputs of the memory attention: each image with the thing at its center, and those of earlier images."""
-    encode = Encoder(sam)
+    encode = ImageEncoder(sam)
     memories, pointers, center = [], [], torch.tensor([(0.5, 0.5, PointKind.INSIDE), (0, 0, PointKind.NOTHING)])
     for inputs in images:
         fine, middle, coarse = encode(torch.from_numpy(inputs["image"]))
@@ -256,8 +256,8 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
         write_onnx(model, folder / f"sam2_{name}.onnx")
 
     image = torch.zeros(SIDE, SIDE, 3, dtype=torch.uint8)
-    fine, middle, coarse = (features.contiguous() for features in Encoder(sam)(image))
-    write("encoder", Encoder(sam), "fine middle coarse", {"image": image})
+    fine, middle, coarse = (features.contiguous() for features in ImageEncoder(sam)(image))
+    write("encoder", ImageEncoder(sam), "fine middle coarse", {"image": image})
     prompt = {"fine": fine, "middle": middle, "coarse": coarse, "mask": torch.zeros(MASK_SIDE, MASK_SIDE)}
     write("decoder", Decoder(sam), "logits qualities pointers visibility", prompt, points=torch.zeros(3, 3))
     write("memory_encoder", MemoryEncoder(sam), "memory", {"coarse": coarse, "mask": torch.zeros(SIDE, SIDE)})

@@ -19,14 +19,14 @@ from pathlib import Path
 from typing import Any
 
 from isomer.errors import InputError, brief, suggestion
-from isomer.files import FileTransaction, lock_file, report_write_errors
-from isomer.formats import PROJECT, PROJECT_FILE
 from isomer.media import FrameSource
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject
 from isomer.options import VideoOptions
 from isomer.results.project_video import describe_location, fingerprint, search_video
 from isomer.results.results import Results
+from isomer.system.files import FileTransaction, lock_file, report_write_errors
+from isomer.system.stored_formats import PROJECT, PROJECT_FILE
 
 SUFFIX = ".isomer.json"
 

@@ -15,9 +15,9 @@ import torch
 from torch import Tensor, nn
 from torch.export import Dim, ExportedProgram
 
-from isomer.files import atomic_path
 from isomer.model.network import Isomer
 from isomer.runtime.uint8_network import Uint8Network
+from isomer.system.files import atomic_path
 
 if TYPE_CHECKING:
     import numpy as np

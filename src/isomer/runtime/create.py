@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from isomer.errors import ArgumentError, how_to_install, require
 from isomer.model.weights import find_int8_graph
-from isomer.option_group import get_options
 from isomer.options import SegmenterOptions
+from isomer.options.option_group import get_options
 from isomer.runtime.backend import Backend
 from isomer.runtime.devices import (
     ONNX_DEVICES,

@@ -13,9 +13,9 @@ from itertools import count
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.files import lock_file, report_write_errors, retry_while_open
 from isomer.runtime.cache import create_writable, locate_cache
 from isomer.runtime.hub_settings import is_enabled, locate_hub_cache
+from isomer.system.files import lock_file, report_write_errors, retry_while_open
 from isomer.weights import HubFile
 
 FOLDER_VARIABLE = "ISOMER_DETECTOR"

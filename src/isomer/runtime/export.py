@@ -13,7 +13,6 @@ import torch
 from numpy.typing import NDArray
 
 from isomer.errors import InputError, require
-from isomer.files import atomic_path
 from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
 from isomer.model.network import Isomer
 from isomer.runtime.conversion import (
@@ -27,6 +26,7 @@ from isomer.runtime.conversion import (
     to_openvino,
     write_onnx,
 )
+from isomer.system.files import atomic_path
 
 _TOLERANCE = 1e-3
 _Runner = Callable[[NDArray[np.generic], NDArray[np.generic]], NDArray[np.float32]]

@@ -19,8 +19,8 @@ from urllib.parse import urlsplit
 from urllib.request import BaseHandler, HTTPSHandler, Request, build_opener
 
 from isomer.errors import reason
-from isomer.progress import Progress
 from isomer.runtime.hub_settings import get_endpoint, get_timeout, read_token
+from isomer.system.progress import Progress
 from isomer.weights import HUB, HubFile
 
 _PAUSES = (1, 3)  # seconds after each attempt in a row that gets no further; then the download fails

@@ -10,10 +10,10 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.flow.warp import resize_map
+from isomer.masks import probability_from_uint8
 from isomer.media.annotations.rle import encode_rle
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.results import Results
-from isomer.spool import probability_from_uint8
 
 
 def paint_stroke(correction: dict[str, Any], results: Results, position: int, size: tuple[int, int]) -> dict[str, Any]:

@@ -16,10 +16,13 @@ from typing import Any, TypeVar
 import cv2
 import numpy as np
 
+from isomer.editing.click_checks import CorrectionWarning
+from isomer.editing.session import Session
 from isomer.masks import Mask
 from isomer.media import Frame
 from isomer.media.frame import read_frames
 from isomer.objects.corrections import Correction
+from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
 from isomer.pipeline import identify_objects
 from isomer.results import Results
@@ -29,9 +32,6 @@ from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, load_refiner, preview_size, render_preview
 from isomer.serve.source import open_upload, shorten_paths
 from isomer.serve.worker_process import Report
-from isomer.tracking.click_checks import CorrectionWarning
-from isomer.tracking.prompt import Point
-from isomer.tracking.session import Session
 
 _T = TypeVar("_T")
 

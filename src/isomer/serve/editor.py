@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from isomer.errors import InputError
+from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
 from isomer.serve import edit_tasks
 from isomer.serve.errors import ConflictError, OutdatedError
@@ -17,7 +18,6 @@ from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import CORRECTIONS, Job, JobState
 from isomer.serve.log import log_event
 from isomer.serve.worker_process import WorkerError, WorkerProcess
-from isomer.tracking.prompt import Point
 
 _POLL_SECONDS = 0.02
 

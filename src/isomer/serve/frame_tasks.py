@@ -12,21 +12,20 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.editing.layers import Layers
 from isomer.media import OUTPUT_FORMATS, RenderOptions
 from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
+from isomer.objects.geometry import Point, cell_at
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps
 from isomer.results import Results
 from isomer.results.job import job_results
-from isomer.segment.edges import get_memory_length
 from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, load_refiner, open_preview, render_preview
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
-from isomer.tracking.geometry import cell_at
-from isomer.tracking.layers import Layers
-from isomer.tracking.prompt import Point
+from isomer.stream.edge_refiner import get_memory_length
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 

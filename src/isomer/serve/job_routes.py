@@ -16,8 +16,8 @@ from pydantic import BaseModel
 from pydantic_core import from_json
 
 from isomer.errors import InputError
-from isomer.option_group import get_options
 from isomer.options import QUALITY_PRESETS, VideoOptions
+from isomer.options.option_group import get_options
 from isomer.serve.answers import Route, describe_body, describe_errors
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.jobs import RANGE, UPLOADED, Job, JobState

@@ -13,12 +13,12 @@ from dataclasses import replace
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.files import atomic_path, lock_folder
 from isomer.serve.errors import StorageFullError, report_full_disk
 from isomer.serve.jobs import ID, OUTPUTS, PROJECT_FILES, RANGE, RECORD, SCRATCH, Job, JobState, picture_path, read_job
 from isomer.serve.log import log_event
 from isomer.serve.metrics import Metrics
 from isomer.serve.options import Limits
+from isomer.system.files import atomic_path, lock_folder
 
 
 class JobStore:

@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from isomer.errors import InputError, reason
-from isomer.formats import SERVER_JOB, made_later
 from isomer.options import VideoOptions
 from isomer.serve.errors import ConflictError
+from isomer.system.stored_formats import SERVER_JOB, made_later
 
 SCRATCH = ".scratch-"
 """Prefix of the folders in which results are written until they are complete."""

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from ipaddress import ip_network
 
-from isomer.option_group import OptionGroup, option
+from isomer.options.option_group import OptionGroup, option
 
 _MAX_SECONDS = 2_000_000  # the system cannot wait longer than 2**31 ms
 

@@ -27,7 +27,7 @@ from av.video.reformatter import VideoReformatter
 from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
-from isomer.files import FileTransaction, atomic_path
+from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
 from isomer.media.frame import Source, display_size, get_audio
 from isomer.media.images.files import encode_image
@@ -37,12 +37,12 @@ from isomer.media.writing.video import open_h264
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
 from isomer.pipeline import select_maps
-from isomer.prefetch import Stages
 from isomer.results import Results
-from isomer.segment.edges import EdgeRefiner
 from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
 from isomer.serve.worker_process import Report
-from isomer.spool import probability_from_uint8, probability_to_uint8
+from isomer.stream.edge_refiner import EdgeRefiner
+from isomer.system.files import FileTransaction, atomic_path
+from isomer.system.prefetch import Stages
 
 _Number = TypeVar("_Number", np.uint8, np.float32)
 

@@ -13,8 +13,8 @@ from pydantic import Field, WrapValidator
 from isomer.errors import suggestion
 from isomer.media.labels import MAX_ID
 from isomer.media.writing.background import BUILT_IN_BACKGROUNDS
-from isomer.option_group import Option, get_options
 from isomer.options import VideoOptions
+from isomer.options.option_group import Option, get_options
 from isomer.serve.jobs import UPLOADED
 
 _MAX_TEXT = 40  # maximum number of characters of an outline

@@ -12,8 +12,8 @@ from fastapi.responses import FileResponse, Response
 from pydantic import BaseModel
 
 from isomer.media import OUTPUT_FORMATS
-from isomer.option_group import get_options
 from isomer.options import MaskAdjustments
+from isomer.options.option_group import get_options
 from isomer.serve import frame_tasks
 from isomer.serve.answers import Route, describe_errors
 from isomer.serve.errors import ConflictError, OutdatedError

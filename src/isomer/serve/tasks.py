@@ -31,7 +31,6 @@ from isomer.options import VideoOptions
 from isomer.pipeline.store import fill_results, load_stream
 from isomer.results import Results
 from isomer.results.job import job_results
-from isomer.segment.stream import Stream
 from isomer.serve.jobs import PROJECT_FILES
 from isomer.serve.old_jobs import migrate_results
 from isomer.serve.options import Limits
@@ -39,6 +38,7 @@ from isomer.serve.preview import create_preview
 from isomer.serve.projects import check_project, import_project
 from isomer.serve.source import LimitedFrames, check_upload, check_video, open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
+from isomer.stream.stream import Stream
 
 _MAX_PROGRESS = 0.99  # of a job that is not done
 

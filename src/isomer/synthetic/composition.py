@@ -19,7 +19,7 @@ from isomer.datasets.label_table import read_label_table
 from isomer.datasets.masks import read_image_mask, read_image_with_mask
 from isomer.masks import find_outline
 from isomer.media.images.files import read_image
-from isomer.object_names import CATEGORY_IDS
+from isomer.options.object_names import CATEGORY_IDS
 from isomer.synthetic.cutout_images import Cutout
 from isomer.synthetic.motion import Matrix, similarity
 from isomer.synthetic.scene import Image, Mask

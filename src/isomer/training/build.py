@@ -24,13 +24,13 @@ from isomer.datasets.masks import MaskValues
 from isomer.datasets.sequences import VideoSequence
 from isomer.datasets.splits import select_sequences
 from isomer.errors import InputError
-from isomer.formats import TRAINING_STATE
 from isomer.model.checkpoint import load_encoder
 from isomer.model.config import IsomerConfig
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
-from isomer.processes import exit_with_parent
 from isomer.synthetic.scene_sampler import SceneSampler
+from isomer.system.processes import exit_with_parent
+from isomer.system.stored_formats import TRAINING_STATE
 from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig, TrainConfig
 from isomer.training.interrupt import STOP_SIGNALS
 from isomer.training.pool import PooledSamples

@@ -10,9 +10,9 @@ from lightning_fabric import Fabric
 from pydantic import ValidationError
 
 from isomer.errors import InputError, reason
-from isomer.files import atomic_path
-from isomer.formats import TRAINING_STATE, made_later
 from isomer.model.network import Isomer
+from isomer.system.files import atomic_path
+from isomer.system.stored_formats import TRAINING_STATE, made_later
 from isomer.training.config import OptimizerConfig, TrainConfig
 from isomer.training.ema import MovingAverage
 

@@ -14,9 +14,9 @@ import yaml
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
 
 from isomer.errors import InputError, brief, reword_pydantic, suggestion
-from isomer.files import decode_text
 from isomer.media.images.files import read_bytes
 from isomer.model.config import EncoderName, FusionName
+from isomer.system.files import decode_text
 
 Fraction = Annotated[float, Field(ge=0, le=1)]
 MaskValue = Annotated[int, Field(ge=0, le=255)]

@@ -10,10 +10,10 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.files import atomic_path, report_write_errors
 from isomer.runtime import Runtime
 from isomer.runtime.network import NetworkFunction, load_network
 from isomer.runtime.shared_dinov2 import compute_features
+from isomer.system.files import atomic_path, report_write_errors
 
 
 def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArray[np.float16]:

@@ -13,7 +13,7 @@ from torch.utils.tensorboard import SummaryWriter
 from tqdm import tqdm
 
 from isomer.model.network import Isomer
-from isomer.progress import Progress
+from isomer.system.progress import Progress
 from isomer.training.config import TrainConfig
 from isomer.training.samples import Batch
 from isomer.training.validation import normalize

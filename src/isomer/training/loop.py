@@ -17,9 +17,9 @@ from torch import Tensor
 
 from isomer.datasets.masks import UNKNOWN
 from isomer.errors import InputError, brief
-from isomer.files import atomic_path, lock_folder
 from isomer.model.checkpoint import save_model
 from isomer.model.network import Isomer
+from isomer.system.files import atomic_path, lock_folder
 from isomer.training.batch_norm import share_batch_norm
 from isomer.training.build import (
     MicroBatches,

@@ -17,12 +17,12 @@ from torch.utils.data import Dataset
 from isomer.datasets.sequences import VideoSequence
 from isomer.errors import InputError
 from isomer.flow import DISFlow, Flow, flow_to_image
-from isomer.formats import TRAINING_STATE
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import network_size
 from isomer.synthetic.motion import Matrix, Motion
 from isomer.synthetic.scene import Image
 from isomer.synthetic.scene_sampler import SceneSampler
+from isomer.system.stored_formats import TRAINING_STATE
 from isomer.training.augmentation import (
     add_clutter,
     degrade,

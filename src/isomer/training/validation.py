@@ -15,10 +15,10 @@ from torch import Tensor
 from isomer.errors import InputError
 from isomer.flow import DISFlow, flow_to_image
 from isomer.flow.warp import resize_map
+from isomer.masks import probability_to_uint8
 from isomer.media.images.files import read_image
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.model.network import Isomer
-from isomer.spool import probability_to_uint8
 from isomer.training.build import find_config_sequences
 from isomer.training.config import ValidationConfig
 from isomer.training.features import load_features

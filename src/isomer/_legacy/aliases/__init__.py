@@ -47,8 +47,12 @@ def find_name(module: str, name: str, names: Mapping[str, Mapping[str, Replaceme
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     target, recommended = (replacement, replacement) if isinstance(replacement, str) else replacement
     _warn(f"{module}.{name}", recommended.replace(":", "."), stacklevel=4)
-    target_module, _, attribute = target.partition(":")
-    return getattr(import_module(target_module), attribute)
+    return _load(target)
+
+
+def _load(target: str) -> Any:
+    module, _, attribute = target.partition(":")
+    return getattr(import_module(module), attribute)
 
 
 class AliasFinder:
@@ -139,6 +143,17 @@ class _RenamedAttribute:
         setattr(instance, self._new, value)
 
 
+class _RemovedMethod:
+    """Descriptor for a method that is a function of this package now."""
+
+    def __init__(self, old: str, function: str, recommended: str) -> None:
+        self._old, self._function, self._recommended = old, function, recommended
+
+    def __get__(self, instance: object, owner: type) -> Any:
+        _warn(f"{owner.__name__}.{self._old}", self._recommended, stacklevel=3)
+        return _load(self._function).__get__(instance, owner)
+
+
 def _warn(old: str, new: str, stacklevel: int) -> None:
     warnings.warn(f"{old}: deprecated; use {new}", DeprecationWarning, stacklevel=stacklevel)
 
@@ -151,11 +166,12 @@ def _add_names(module: ModuleType, names: Mapping[str, Mapping[str, Replacement]
         owner: Any = module
         for parent in parents:
             owner = getattr(owner, parent)
-        if has_call:
+        if argument == "...)":
+            setattr(owner, name, _load(str(new))(getattr(owner, name)))
+        elif has_call:
             _accept_old_arguments(owner, name, argument.rstrip(")"), new)
         elif parents:
-            assert isinstance(new, str)
-            setattr(owner, name, _RenamedAttribute(name, new))
+            setattr(owner, name, _RenamedAttribute(name, new) if isinstance(new, str) else _RemovedMethod(name, *new))
     own = vars(module).get("__getattr__")
 
     def get_name(name: str) -> Any:

@@ -15,7 +15,7 @@ from isomer.flow.backward import add_backward_flow
 from isomer.flow.correspondence import IntermediateFrame
 from isomer.media import Frame, LabelMap, RenderOptions, SegmentedFrame, find_format, open_outputs
 from isomer.media.frame import Source
-from isomer.objects.tracker import track_stream
+from isomer.objects.regions.frame_tracker import track_stream
 
 
 class FrameWriter:

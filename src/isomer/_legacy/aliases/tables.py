@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 MODULES: dict[str, str] = {
+    "isomer.addresses": "isomer.system.addresses",
     "isomer.cluster": "isomer.batch",
     "isomer.cluster.batch": "isomer.batch.run",
     "isomer.cluster.machines": "isomer.batch.options",
     "isomer.cluster.settings": "isomer.batch.options",
+    "isomer.colors": "isomer.options.colors",
     "isomer.data": "isomer.training",
     "isomer.data.sequences": "isomer.datasets.sequences",
     "isomer.data.synthetic": "isomer.synthetic",
+    "isomer.files": "isomer.system.files",
     "isomer.flow.stream": "isomer.flow.key_frames",
+    "isomer.formats": "isomer.system.stored_formats",
     "isomer.media.image": "isomer.media.images.files",
     "isomer.media.masks": "isomer.media.annotations.source",
     "isomer.media.rle": "isomer.media.annotations.rle",
+    "isomer.media.writing.stream": "isomer.media.writing.frames",
     "isomer.metrics.statistics": "isomer.metrics.sequence_score",
     "isomer.model.appearance_network": "isomer.recipes.appearance.network",
     "isomer.model.attention": "isomer.model.fusion",
@@ -23,6 +28,21 @@ MODULES: dict[str, str] = {
     "isomer.model.raft": "isomer.recipes.raft",
     "isomer.model.sgst": "isomer.model.fusion",
     "isomer.model.vanilla": "isomer.model.fusion",
+    "isomer.object_names": "isomer.options.object_names",
+    "isomer.object_selector": "isomer.options.object_selector",
+    "isomer.objects.correction_parser": "isomer.editing.correction_parser",
+    "isomer.objects.detail": "isomer.stream.detail",
+    "isomer.objects.mask_regions": "isomer.objects.regions.mask_regions",
+    "isomer.objects.touching": "isomer.objects.regions.touching",
+    "isomer.objects.tracker": "isomer.objects.regions.frame_tracker",
+    "isomer.objects.tracklets": "isomer.objects.regions.tracklets",
+    "isomer.objects.video_tracker": "isomer.objects.regions.video_tracker",
+    "isomer.option_group": "isomer.options.option_group",
+    "isomer.output_settings": "isomer.options.output_settings",
+    "isomer.prefetch": "isomer.system.prefetch",
+    "isomer.process_settings": "isomer.system.process_settings",
+    "isomer.processes": "isomer.system.processes",
+    "isomer.progress": "isomer.system.progress",
     "isomer.runtime.convert_appearance": "isomer.recipes.appearance.convert",
     "isomer.runtime.convert_corrections": "isomer.recipes.corrections.convert",
     "isomer.runtime.convert_detail": "isomer.recipes.detail.convert",
@@ -31,27 +51,52 @@ MODULES: dict[str, str] = {
     "isomer.runtime.features": "isomer._legacy.convert_looks",
     "isomer.runtime.raft": "isomer.recipes.raft",
     "isomer.runtime.sam2": "isomer.networks.sam2",
+    "isomer.segment": "isomer.stream",
     "isomer.segment.appearance": "isomer._legacy.appearance_model",
+    "isomer.segment.appearance_features": "isomer.stream.second_opinion",
+    "isomer.segment.calibration": "isomer.pipeline.calibration",
     "isomer.segment.dataset": "isomer.pipeline.dataset",
-    "isomer.segment.features": "isomer.segment.appearance_features",
+    "isomer.segment.edges": "isomer.stream.edge_refiner",
+    "isomer.segment.features": "isomer.stream.second_opinion",
+    "isomer.segment.frame_maps": "isomer.stream.interpolated_frames",
+    "isomer.segment.frames": "isomer.stream.checked_frames",
     "isomer.segment.interpolation": "isomer.flow.interpolation",
+    "isomer.segment.key_frames": "isomer.stream.key_intervals",
     "isomer.segment.links": "isomer.flow.correspondence",
+    "isomer.segment.live": "isomer.stream.live_frames",
     "isomer.segment.looks": "isomer._legacy.appearance_model",
+    "isomer.segment.memory": "isomer.stream.map_memory",
     "isomer.segment.objects": "isomer.objects",
     "isomer.segment.objects.project": "isomer.results.project",
-    "isomer.segment.prefetch": "isomer.prefetch",
+    "isomer.segment.objects.tracker": "isomer.objects.regions.frame_tracker",
+    "isomer.segment.pages": "isomer.stream.screen_text",
+    "isomer.segment.prefetch": "isomer.system.prefetch",
     "isomer.segment.segmenter": "isomer.pipeline.segmenter",
     "isomer.segment.tracking": "isomer.pipeline",
     "isomer.segment.video": "isomer.pipeline.video",
+    "isomer.spool": "isomer.system.spool",
+    "isomer.timing": "isomer.system.timing",
+    "isomer.tracking": "isomer.editing",
+    "isomer.tracking.choice": "isomer.objects.detection.choice",
+    "isomer.tracking.close_up": "isomer.objects.tracking.close_up",
+    "isomer.tracking.geometry": "isomer.objects.geometry",
+    "isomer.tracking.rules": "isomer.objects.rules",
+    "isomer.tracking.sources": "isomer.objects.detection.sightings",
+    "isomer.tracking.things": "isomer.objects.detection.things",
+    "isomer.tracking.tracker": "isomer.editing.prompt_tracker",
+    "isomer.tracking.wholes": "isomer.objects.tracking.wholes",
     "isomer.train": "isomer.training",
     "isomer.training.appearance": "isomer.recipes.appearance.train",
     "isomer.training.corrections": "isomer.recipes.corrections.train",
     "isomer.training.detail": "isomer.recipes.detail.train",
 }
-"""Old modules and packages that a release documented, or that pickles of its results name.
+"""Old modules and packages.
 
 The line of a package holds for its modules too, unless one has a line of its own.
 """
+
+_EARLIER_ORDERS = "isomer._legacy.aliases.positions:accept_earlier_orders"
+_PIPELINE = "isomer._legacy.aliases.pipeline"
 
 NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     "isomer": {"Segmented": "isomer.media:SegmentedFrame"},
@@ -61,6 +106,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "State": "isomer.batch:VideoState",
     },
     "isomer.batch.options": {
+        "BatchOptions(...)": _EARLIER_ORDERS,
         "BatchOptions()": (
             "formats",
             "model",
@@ -78,6 +124,11 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "Settings": "isomer.batch.options:BatchOptions",
     },
     "isomer.datasets.sequences": {"find_sequences": "isomer.datasets.layouts:find_sequences"},
+    "isomer.editing.prompt_tracker": {"Tracker": "isomer.editing.prompt_tracker:PromptTracker"},
+    "isomer.editing.session": {
+        "Session.track_proposal": (f"{_PIPELINE}:track_proposal", "propose and track"),
+        "Session.tracker_at": (f"{_PIPELINE}:tracker_at", "propose"),
+    },
     "isomer.flow": {
         "ANCHOR": "isomer.flow:ANCHOR_INTERVAL",
         "MovingFrame": "isomer.flow:FrameMotion",
@@ -141,7 +192,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "FusionName": "isomer.model.config:FusionName",
     },
     "isomer.objects": {
-        "ObjectTracker": "isomer.objects.tracker:ObjectTracker",
+        "ObjectTracker": "isomer.objects.regions.frame_tracker:ObjectTracker",
         "track_objects": (
             "isomer._legacy.aliases.functions:track_objects",
             "isomer.Segmenter()(frames, object_threshold=0.5)",
@@ -153,15 +204,24 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "Correction.of": "from_dict",
     },
     "isomer.objects.tracked_object": {"TrackedObject.clearest": "best_frame", "TrackedObject.number": "id"},
-    "isomer.objects.video_objects": {"track_objects": "isomer.objects.video_tracker:track_objects"},
-    "isomer.objects.video_tracker": {"track_objects(results)": "frames"},
+    "isomer.objects.video_objects": {"track_objects": "isomer.objects.regions.video_tracker:track_objects"},
+    "isomer.objects.regions.video_tracker": {"track_objects(results)": "frames"},
     "isomer.options": {
         "Adjustments": "isomer.options:MaskAdjustments",
         "Options": "isomer.options:SegmenterOptions",
+        "SegmenterOptions(...)": _EARLIER_ORDERS,
+        "VideoOptions(...)": _EARLIER_ORDERS,
         "VideoOptions(outputs)": "formats",
         "VideoOptions.outputs": "formats",
     },
+    "isomer.pipeline": {
+        "detect_to_results": (f"{_PIPELINE}:detect_to_results", "isomer.pipeline.create_results"),
+        "read_results(...)": "isomer._legacy.aliases.positions:accept_on_frame",
+        "segment_frames(...)": "isomer._legacy.aliases.positions:accept_segmenter",
+        "segment_to_results": (f"{_PIPELINE}:segment_to_results", "isomer.pipeline.create_results"),
+    },
     "isomer.pipeline.video": {"segment_video(outputs)": "formats"},
+    "isomer.recipes.appearance.train": {"Sample": "isomer.recipes.appearance.train:HeadSample"},
     "isomer.results.project": {
         "Project.drop": "options.drop",
         "Project.keep": "options.keep",
@@ -171,7 +231,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "add_corrections": "isomer.pipeline:add_corrections",
         "correct": "isomer.pipeline:add_corrections",
     },
-    "isomer.segment": {
+    "isomer.stream": {
         "BACKENDS": "isomer.options:BACKENDS",
         "Backend": "isomer.runtime:Backend",
         "Segmenter": "isomer.pipeline:Segmenter",
@@ -181,6 +241,9 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     "isomer.pipeline.segmenter": {
         "Segmenter.__call__(objects)": "object_threshold",
         "Segmenter.inputs": "network_inputs",
+        "Segmenter.predict": (f"{_PIPELINE}:predict", "segmenter(frames)"),
+        "Segmenter.predict_maps": (f"{_PIPELINE}:predict_maps", "segmenter(frames)"),
+        "Segmenter.predict_stored_maps": (f"{_PIPELINE}:predict_stored_maps", "segmenter(frames)"),
     },
 }
 """Old names in a module, under its present name:
@@ -188,6 +251,8 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
 - `"name": "module:name"`, a function, a class or a constant; of two entries the first does what the old one did, and
   the second is what to use instead.
 - `"Class.name": "name"`, an attribute, a method or a property.
+- `"Class.name": ("module:name", "advice")`, a method that is a function now, and what to use instead.
 - `"function(name)": "name"`, a keyword argument of a function, `Class.method` or the constructor of a class.
 - `"Class()": ("name", ...)`, the arguments that the constructor took by position, in that order.
+- `"function(...)": "module:name"`, a decorator that lets a function or a class take its earlier arguments.
 """

@@ -15,14 +15,20 @@ import numpy as np
 from isomer._legacy.corrections.change_model import ChangeModel, Keys
 from isomer._legacy.corrections.click_regions import find_regions
 from isomer._legacy.corrections.detail import FormerDetailRefiner
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer._legacy.corrections.matching import FrameMatcher
 from isomer._legacy.corrections.shot_frames import FLOW_SIDE, ShotFrame
-from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Mask, Probability, to_probability, touched_regions
+from isomer._legacy.frozen import (
+    object_ids,
+    probability_to_uint8,
+    resize_labels,
+    resize_map,
+    to_probability,
+    touched_regions,
+    warp_backward,
+)
+from isomer.masks import Mask, Probability
 from isomer.media import LabelMap
-from isomer.media.labels import object_ids, resize_labels
-from isomer.objects.tracked_object import EditedMaps
-from isomer.spool import probability_to_uint8
 
 _MAX_KNOWN = 0.3  # fraction of an added object that the masks had before
 _MIN_AREA = 0.002  # of an added object, as a fraction of the frame

@@ -7,15 +7,16 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer._legacy.corrections.fading_corrections import REACH as FADING_REACH
 from isomer._legacy.corrections.fading_corrections import apply_fading_corrections
 from isomer._legacy.corrections.redrawn_shots import ShotRedrawer
 from isomer._legacy.corrections.shot_frames import ShotReader, find_affected_frames
 from isomer._legacy.corrections.video_corrector import VideoCorrector
+from isomer._legacy.frozen import object_ids
 from isomer.media import Frame
-from isomer.media.labels import object_ids
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import EditedMaps, MapSequence, TrackedObject, update_object
+from isomer.objects.tracked_object import MapSequence, TrackedObject, update_object
 from isomer.objects.video_objects import VideoObjects
 
 

@@ -13,10 +13,11 @@ from pathlib import Path
 
 from isomer._legacy.archive import create_archive, read_edits, read_objects, store_edits, store_objects
 from isomer._legacy.corrections.apply import apply_corrections
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import EditedMaps, MapSequence
+from isomer.objects.tracked_object import MapSequence
 from isomer.objects.video_objects import VideoObjects
 
 

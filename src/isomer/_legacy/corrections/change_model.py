@@ -8,7 +8,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Probability, to_logits, to_probability
+from isomer._legacy.frozen import to_logits, to_probability
+from isomer.masks import Probability
 
 Keys = NDArray[np.float32]
 """Features of the cells of a frame, float32 [h, w, K]; see `FrameFeatures.keys`."""

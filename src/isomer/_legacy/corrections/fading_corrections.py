@@ -17,17 +17,16 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.click_regions import find_cells
+from isomer._legacy.corrections.edited_maps import EditedMaps, next_id
 from isomer._legacy.corrections.matching import FrameMatcher
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import find_affected_frames
 from isomer._legacy.cuts import split_into_shots
-from isomer.flow.warp import resize_map, warp_backward
+from isomer._legacy.frozen import resize_image, resize_labels, resize_map, warp_backward
 from isomer.masks import Mask
 from isomer.media import Frame, LabelMap
 from isomer.media.annotations.rle import decode_rle
-from isomer.media.images.resize import resize_image
-from isomer.media.labels import resize_labels
-from isomer.objects.tracked_object import EditedMaps, TrackedObject, add_object, next_id
+from isomer.objects.tracked_object import TrackedObject, add_object
 from isomer.objects.video_objects import VideoObjects, tracking_size
 
 if TYPE_CHECKING:

@@ -10,8 +10,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer._legacy.frozen import network_size, resize_image
 from isomer.masks import Probability
-from isomer.media.images.resize import network_size, resize_image
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
 

@@ -10,7 +10,8 @@ from numpy.typing import NDArray
 
 from isomer._legacy.corrections.close_up import BACKGROUND, CloseUp
 from isomer._legacy.corrections.references import Reference, nearest_memories
-from isomer.masks import Logits, Mask, Probability, iou, to_probability, touched_regions
+from isomer._legacy.frozen import iou, to_probability, touched_regions
+from isomer.masks import Logits, Mask, Probability
 from isomer.networks.sam2 import Memory
 
 _MAX_GROWTH = 4  # times the area of the largest reference and of the frame before, which the rough mask must confirm

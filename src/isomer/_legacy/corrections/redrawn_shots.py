@@ -15,22 +15,31 @@ from isomer._legacy.corrections.click_regions import find_cells
 from isomer._legacy.corrections.close_up import CloseUp
 from isomer._legacy.corrections.corrected_frame import CorrectedFrame
 from isomer._legacy.corrections.detail import FormerDetailRefiner
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer._legacy.corrections.matching import FrameMatcher, interpolate, invert
 from isomer._legacy.corrections.redrawing import Redrawer, replace_object
 from isomer._legacy.corrections.references import Reference, nearest_memories, select_references
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import find_affected_frames
 from isomer._legacy.cuts import split_into_shots
-from isomer.flow.warp import resize_map
-from isomer.masks import Logits, Mask, Probability, iou, to_logits
+from isomer._legacy.frozen import (
+    downscale,
+    extend_labels,
+    iou,
+    network_size,
+    probability_from_uint8,
+    probability_to_uint8,
+    resize_labels,
+    resize_map,
+    to_logits,
+)
+from isomer.masks import Logits, Mask, Probability
 from isomer.media import Frame, LabelMap
 from isomer.media.annotations.rle import decode_rle
-from isomer.media.images.resize import downscale, network_size
-from isomer.media.labels import extend_labels, resize_labels
 from isomer.networks.sam2 import PointKind
-from isomer.objects.tracked_object import EditedMaps, FrameTime
+from isomer.objects.tracked_object import FrameTime
 from isomer.runtime import Runtime
-from isomer.spool import Spool, probability_from_uint8, probability_to_uint8
+from isomer.system.spool import Spool
 
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction

@@ -9,7 +9,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.close_up import CloseUp
-from isomer.masks import Logits, Probability, iou, to_logits
+from isomer._legacy.frozen import iou, to_logits
+from isomer.masks import Logits, Probability
 from isomer.networks.sam2 import Memory
 
 _MIN_AGREEMENT = 0.5  # IoU with the maps of other frames below which SAM 2 cannot follow the object

@@ -20,19 +20,26 @@ from numpy.typing import NDArray
 from isomer._legacy.corrections.added_objects import AddedObject, find_added_objects
 from isomer._legacy.corrections.change_model import ChangeModel, change_probability
 from isomer._legacy.corrections.click_regions import find_cells, find_regions, limit_change, remove_clicked_regions
+from isomer._legacy.corrections.edited_maps import EditedMaps
 from isomer._legacy.corrections.label_memory import LabelMemory
 from isomer._legacy.corrections.mask_corrector import Clicks, FrameFeatures, load_corrector
 from isomer._legacy.corrections.matching import FrameMatcher, interpolate
 from isomer._legacy.corrections.region_changes import remove_remainders, remove_whole_regions
 from isomer._legacy.corrections.shot_frames import FLOW_SIDE, Shot, ShotFrame
-from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, to_logits
+from isomer._legacy.frozen import (
+    extend_labels,
+    object_ids,
+    probability_from_uint8,
+    probability_to_uint8,
+    resize_labels,
+    resize_map,
+    to_logits,
+)
+from isomer.masks import Mask, Probability
 from isomer.media import LabelMap
 from isomer.media.annotations.rle import decode_rle
-from isomer.media.labels import extend_labels, object_ids, resize_labels
-from isomer.objects.tracked_object import EditedMaps, MapSequence
-from isomer.prefetch import prefetch
-from isomer.spool import probability_from_uint8, probability_to_uint8
+from isomer.objects.tracked_object import MapSequence
+from isomer.system.prefetch import prefetch
 
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction

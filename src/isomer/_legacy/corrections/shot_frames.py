@@ -11,10 +11,10 @@ from numpy.typing import NDArray
 from isomer._legacy.corrections.change_model import Keys
 from isomer._legacy.corrections.mask_corrector import FrameFeatures, load_corrector, resize_frame
 from isomer._legacy.cuts import split_into_shots
+from isomer._legacy.frozen import resize_image
 from isomer.media import Frame
-from isomer.media.images.resize import resize_image
 from isomer.objects.tracked_object import FrameTime
-from isomer.spool import Spool
+from isomer.system.spool import Spool
 
 REACH = 600
 """Maximum distance in frames from a correction to a frame that it changes, which limits memory and time."""

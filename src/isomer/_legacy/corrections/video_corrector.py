@@ -8,10 +8,11 @@ from itertools import groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, NamedTuple
 
+from isomer._legacy.corrections.edited_maps import EditedMaps, next_id
 from isomer._legacy.corrections.shot_corrections import ShotCorrector
 from isomer._legacy.corrections.shot_frames import ShotReader
 from isomer.masks import Mask
-from isomer.objects.tracked_object import EditedMaps, MapSequence, add_object, next_id
+from isomer.objects.tracked_object import MapSequence, add_object
 from isomer.objects.video_objects import VideoObjects
 
 if TYPE_CHECKING:

@@ -6,10 +6,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.edges.refinement import refine_map
-from isomer.flow.warp import resize_map
+from isomer._legacy.frozen import probability_from_uint8, resize_map
 from isomer.masks import Window
 from isomer.media import SegmentedFrame
-from isomer.spool import probability_from_uint8
 
 
 def restore_old_edges(frame: SegmentedFrame, values: NDArray[np.uint8], window: Window | None) -> SegmentedFrame:

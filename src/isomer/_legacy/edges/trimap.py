@@ -9,8 +9,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.edges.guided_filter import Plane
+from isomer._legacy.frozen import bounding_window
 from isomer.masks import Window
-from isomer.media.images.tiles import bounding_window
 
 _CERTAIN = 0.8
 """Probability above which a cell certainly is the object; below 1 minus this it certainly is background."""

@@ -23,7 +23,7 @@ from isomer.media.annotations.drawn_masks import (
 from isomer.media.annotations.polygons import mask_to_polygons
 from isomer.media.frame import Source
 from isomer.media.writing.frame_writer import as_text
-from isomer.object_names import CATEGORY_IDS
+from isomer.options.object_names import CATEGORY_IDS
 
 _OTHER_CATEGORY = max(CATEGORY_IDS.values()) + 1
 

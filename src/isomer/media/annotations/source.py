@@ -12,7 +12,6 @@ from typing import Any, Protocol
 from xml.etree import ElementTree
 
 from isomer.errors import InputError, brief
-from isomer.files import suggest_file
 from isomer.media.annotations.archive import DOCUMENT_SUFFIXES, MaskArchive
 from isomer.media.annotations.coco import read_coco, read_youtube_vis
 from isomer.media.annotations.cvat import read_cvat
@@ -23,6 +22,7 @@ from isomer.media.frame import Source
 from isomer.media.images.files import MAX_PIXELS, read_bytes
 from isomer.media.reading.folder import DEFAULT_FPS, FolderSource, list_images
 from isomer.media.segmented_frame import SegmentedFrame
+from isomer.system.files import suggest_file
 
 
 class MaskSource(Source, Protocol):

@@ -17,13 +17,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
-from isomer.files import atomic_path, report_write_errors
 from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_targa
 from isomer.media.images import png, tiff
 from isomer.media.images.color import SRGB, ColorSpace, Image16
 from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
 from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
+from isomer.system.files import atomic_path, report_write_errors
 
 WRITABLE_SUFFIXES = frozenset({".bmp", ".jpeg", ".jpg", ".png", ".webp"})
 """Suffixes of the formats that `write_image` writes."""

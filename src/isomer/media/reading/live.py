@@ -16,12 +16,12 @@ from threading import Condition, Event, Thread
 import cv2
 import numpy as np
 
-from isomer.addresses import describe_address
 from isomer.errors import ArgumentError, InputError
 from isomer.media.frame import Frame, FrameSource, pixel_aspect
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.reading.source import open_frames
 from isomer.options import VideoOptions
+from isomer.system.addresses import describe_address
 
 _MAX_WAIT = 0.1  # longest wait in seconds, because Ctrl-C cannot interrupt it on Windows
 _MAX_JOIN = 1.0  # longest wait in seconds for the last frame of a camera

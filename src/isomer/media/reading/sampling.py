@@ -25,7 +25,7 @@ from isomer.media.reading.audio import AudioSource
 from isomer.media.reading.folder import FolderSource
 from isomer.media.reading.timestamps import advance_timecode
 from isomer.media.reading.video import VideoSource
-from isomer.object_selector import FrameReference, parse_time
+from isomer.options.object_selector import FrameReference, parse_time
 
 _TOLERANCE = 0.001  # seconds by which a frame may miss a time: many formats round time stamps to milliseconds
 _MAX_SHIFT = 0.05

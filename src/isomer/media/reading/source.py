@@ -7,9 +7,7 @@ import sys
 from fractions import Fraction
 from pathlib import Path
 
-from isomer.addresses import refuse_address
 from isomer.errors import InputError
-from isomer.files import suggest_file
 from isomer.media.detection import VIDEO_SUFFIXES, detect_image
 from isomer.media.frame import FrameSource
 from isomer.media.images.files import IMAGE_SUFFIXES, MAX_PIXELS, read_bytes
@@ -18,6 +16,8 @@ from isomer.media.reading.pipe import find_pipe
 from isomer.media.reading.video import VideoSource
 from isomer.media.reading.webp import WebPSource
 from isomer.options import parse_fps
+from isomer.system.addresses import refuse_address
+from isomer.system.files import suggest_file
 
 
 def open_frames(

@@ -12,7 +12,7 @@ from av.stream import Stream
 
 from isomer.media.reading.demux import has_flag
 from isomer.media.reading.truncation import mean_rate
-from isomer.object_selector import count_frames
+from isomer.options.object_selector import count_frames
 
 _MAX_DEVIATION = 10.0
 """Largest difference of a time stamp from the expected one, in seconds; ffmpeg's -dts_delta_threshold."""

@@ -13,10 +13,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.addresses import refuse_address
-from isomer.colors import COLOR_PATTERN, COLORS, RGB, parse_color
 from isomer.errors import ArgumentError, suggestion
-from isomer.files import suggest_file
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
@@ -24,7 +21,10 @@ from isomer.media.images.resize import downscale, resize_image
 from isomer.media.images.yuv import LUMA, Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.foreground import Layer
-from isomer.media.writing.layers import Cutout, fill
+from isomer.media.writing.layers import AlphaLayer, fill
+from isomer.options.colors import COLOR_PATTERN, COLORS, RGB, parse_color
+from isomer.system.addresses import refuse_address
+from isomer.system.files import suggest_file
 
 _EFFECTS = ("transparent", "original", "grayscale", "blur", "pixelate")
 BUILT_IN_BACKGROUNDS = f"{'|'.join(_EFFECTS)}|(blur|pixelate):[0-9]{{1,4}}|{COLOR_PATTERN}"
@@ -175,7 +175,7 @@ class ImageBackground(Background):
         self._aspect = aspect
         self._fitted = np.empty((0, 0, 3), np.uint8)
         self._planes: Planes = []
-        self._cutouts: dict[tuple[tuple[int, ...], bool], Cutout] = {}
+        self._cutouts: dict[tuple[tuple[int, ...], bool], AlphaLayer] = {}
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> NDArray[np.uint8]:
         """See `Background.render`."""
@@ -190,14 +190,14 @@ class ImageBackground(Background):
             self._planes = to_planes(self.render(image[0], time, alpha))
         return self._planes
 
-    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> Cutout:
+    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> AlphaLayer:
         """Return the image with its alpha, for a frame of the shape (H, W), as RGB or in planes."""
         if (shape, in_planes) not in self._cutouts:
             rgba = self._image if self._image.shape[2] == 4 else cv2.cvtColor(self._image, cv2.COLOR_RGB2RGBA)
             fitted = fit_image(np.asarray(rgba, np.uint8), (shape[1], shape[0]), self._fit, self._aspect)
             *colors, alpha = (np.asarray(channel, np.uint8) for channel in cv2.split(fitted))
             rgb = np.asarray(cv2.merge([cv2.divide(color, alpha, scale=255) for color in colors]), np.uint8)
-            self._cutouts[shape, in_planes] = Cutout(_to_cutout_planes(rgb, fitted) if in_planes else [rgb], alpha)
+            self._cutouts[shape, in_planes] = AlphaLayer(_to_cutout_planes(rgb, fitted) if in_planes else [rgb], alpha)
         return self._cutouts[shape, in_planes]
 
 
@@ -233,7 +233,7 @@ class VideoBackground(Background):
         """See `Background.render_planes`."""
         return self._advance(time).render_planes(image, time, alpha)
 
-    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> Cutout:
+    def render_cutout(self, time: float, shape: tuple[int, ...], in_planes: bool) -> AlphaLayer:
         """See `ImageBackground.render_cutout`."""
         return self._advance(time).render_cutout(time, shape, in_planes)
 

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 from isomer.errors import ArgumentError, ArgumentWarning, InputError, suggestion
-from isomer.files import FileTransaction
 from isomer.media.annotations.coco import COCOWriter, PolygonWriter, YouTubeVISWriter
 from isomer.media.annotations.cvat import CVATWriter
 from isomer.media.annotations.label_studio import LabelStudioWriter
@@ -52,9 +51,10 @@ from isomer.media.writing.rendering import (
     render_probabilities,
 )
 from isomer.media.writing.video import VideoWriter, open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
-from isomer.option_group import get_options
 from isomer.options import MaskAdjustments, VideoOptions
-from isomer.timing import timed
+from isomer.options.option_group import get_options
+from isomer.system.files import FileTransaction
+from isomer.system.timing import timed
 
 OpenWriter = Callable[[Path, Source, FileTransaction], FrameWriter]
 """Function that opens a writer; see `FrameWriter`."""

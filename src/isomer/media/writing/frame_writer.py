@@ -11,9 +11,9 @@ from pathlib import Path
 import av
 
 from isomer.errors import InputError
-from isomer.files import FileTransaction
 from isomer.media.frame import Frame, Pixels, Source
 from isomer.media.writing.pipe import is_output_pipe, is_standard_output, report_output_errors
+from isomer.system.files import FileTransaction
 
 
 class FrameWriter(ABC):

@@ -13,13 +13,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.files import FileTransaction
 from isomer.media.detection import is_written_by_isomer
 from isomer.media.frame import Frame, Pixels, Source, get_source_color_space, pixel_aspect
 from isomer.media.images import exr, png, tiff
 from isomer.media.images.color import linear_light
 from isomer.media.images.files import encode_image, encode_image16
 from isomer.media.writing.frame_writer import FrameWriter, as_text
+from isomer.system.files import FileTransaction
 
 
 class ImageFolderWriter(FrameWriter):

@@ -8,15 +8,15 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.colors import RGB, Outline
 from isomer.media.images.tiles import bounding_window
 from isomer.media.images.yuv import color_to_yuv
 from isomer.media.writing.foreground import Layer, fit_to_planes
+from isomer.options.colors import RGB, Outline
 
 _OUTLINE_FRACTION = 80  # the default width of an outline is the frame's shorter side divided by this
 
 
-class Cutout(NamedTuple):
+class AlphaLayer(NamedTuple):
     """An image with straight alpha."""
 
     colors: Layer
@@ -38,12 +38,12 @@ def blend(back: Layer, front: Layer, alpha: NDArray[np.uint8]) -> list[NDArray[A
     return result
 
 
-def stack(back: Cutout, front: Cutout) -> Cutout:
+def stack(back: AlphaLayer, front: AlphaLayer) -> AlphaLayer:
     """Return one cutout over another."""
     visible = cv2.multiply(back.alpha, ~front.alpha, scale=1 / 255)
     alpha = np.asarray(cv2.add(front.alpha, visible), np.uint8)
     weight = np.asarray(cv2.divide(visible, alpha, scale=255), np.uint8)  # 0 where both are transparent
-    return Cutout(blend(front.colors, back.colors, weight), alpha)
+    return AlphaLayer(blend(front.colors, back.colors, weight), alpha)
 
 
 def fill(rgb: RGB, shape: tuple[int, ...], in_planes: bool) -> Layer:
@@ -55,10 +55,10 @@ def fill(rgb: RGB, shape: tuple[int, ...], in_planes: bool) -> Layer:
     return [np.full((height // step, width // step), round(value), np.uint8) for value, step in pairs]
 
 
-def draw_outline(alpha: NDArray[np.uint8], outline: Outline, in_planes: bool) -> Cutout:
+def draw_outline(alpha: NDArray[np.uint8], outline: Outline, in_planes: bool) -> AlphaLayer:
     """Return the shape of an object, widened and in one color; behind the object, it is its rim."""
     width = outline.width or max(1, round(min(alpha.shape) / _OUTLINE_FRACTION))
-    return Cutout(fill(outline.rgb, alpha.shape, in_planes), widen(alpha > 127, width, fade=1))
+    return AlphaLayer(fill(outline.rgb, alpha.shape, in_planes), widen(alpha > 127, width, fade=1))
 
 
 def widen(mask: NDArray[np.bool_], width: int, fade: int) -> NDArray[np.uint8]:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from isomer.errors import InputError
-from isomer.files import FileTransaction, report_write_errors
+from isomer.system.files import FileTransaction, report_write_errors
 
 _STANDARD_OUTPUT = (Path("-"), Path("/dev/stdout"), Path("/dev/fd/1"))
 

@@ -15,7 +15,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.colors import Outline, parse_outline
+from isomer.masks import probability_to_uint8
 from isomer.media.frame import Pixels, Source, pixel_aspect
 from isomer.media.images.color import ColorSpace, from_sdr
 from isomer.media.images.decoded import YUVImage
@@ -32,10 +32,10 @@ from isomer.media.writing.background import (
 )
 from isomer.media.writing.cover import render_cover
 from isomer.media.writing.foreground import Layer, cut_out, place_over
-from isomer.media.writing.layers import Cutout, blend, draw_outline, stack
+from isomer.media.writing.layers import AlphaLayer, blend, draw_outline, stack
 from isomer.media.writing.overlay import draw_object_overlay, draw_overlay, draw_planes, tint_mask, tint_objects
 from isomer.options import MaskAdjustments, VideoOptions
-from isomer.spool import probability_to_uint8
+from isomer.options.colors import Outline, parse_outline
 
 
 @dataclass(frozen=True)
@@ -140,7 +140,7 @@ def _render_alpha(frame: SegmentedFrame, options: RenderOptions, hides_object: b
 
 def _render_between(
     options: RenderOptions, time: float, alpha: NDArray[np.uint8], image: Layer, color_space: ColorSpace
-) -> Cutout | None:
+) -> AlphaLayer | None:
     """Return all that lies between the object and the background, with planes like those of the image."""
     in_planes = len(image) > 1
     layers = [options.behind.render_cutout(time, alpha.shape, in_planes)] if options.behind else []
@@ -167,7 +167,7 @@ def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
 def _cut_out(frame: SegmentedFrame, options: RenderOptions, image: Pixels, color_space: ColorSpace) -> Pixels:
     alpha = _render_alpha(frame, options)
     # The input's alpha comes afterward, because no background has to be removed from the input's colors.
-    front = Cutout(cut_out([np.ascontiguousarray(image)], alpha), _within_input(alpha, frame))
+    front = AlphaLayer(cut_out([np.ascontiguousarray(image)], alpha), _within_input(alpha, frame))
     between = _render_between(options, frame.time, front.alpha, [image], color_space)
     (colors,), alpha = stack(between, front) if between else (front.colors, alpha)
     cutout = np.asarray(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), image.dtype)
@@ -220,7 +220,7 @@ def _find_excluded(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[
 
 
 def _compose(
-    image: Layer, alpha: NDArray[np.uint8], between: Cutout | None, background: Layer, options: RenderOptions
+    image: Layer, alpha: NDArray[np.uint8], between: AlphaLayer | None, background: Layer, options: RenderOptions
 ) -> list[NDArray[Any]]:
     """Return the planes of the object over what lies between, over the background."""
 
@@ -242,7 +242,7 @@ def render_overlay(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.
 
 def _render_cutout_planes(frame: SegmentedFrame, options: RenderOptions, image: Planes) -> Planes:
     alpha = _render_alpha(frame, options)
-    cutout = Cutout(cut_out(image, alpha, black=(16, 128, 128)), alpha)
+    cutout = AlphaLayer(cut_out(image, alpha, black=(16, 128, 128)), alpha)
     if between := _render_between(options, frame.time, alpha, image, ColorSpace()):
         cutout = stack(between, cutout)
     return [*cutout.colors, cutout.alpha]

@@ -21,7 +21,6 @@ from av.filter import Graph
 from av.video.reformatter import ColorRange, VideoReformatter
 
 from isomer.errors import InputError
-from isomer.files import FileTransaction
 from isomer.media.frame import (
     HD_FRAME,
     LARGE_FRAME,
@@ -40,6 +39,7 @@ from isomer.media.images.yuv import Planes, to_planes, to_video_frame
 from isomer.media.writing.audio import AudioFormat, AudioWriter
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.pipe import OutputPipe, is_output_pipe
+from isomer.system.files import FileTransaction
 
 # The index comes first, so that browsers play before all is loaded; no random IDs and no version of FFmpeg.
 _MUXER_OPTIONS = {"movflags": "+faststart", "fflags": "+bitexact"}

@@ -63,7 +63,7 @@ class MixFFN(nn.Module):
         return out
 
 
-class Block(nn.Module):
+class MixBlock(nn.Module):
     """Pre-norm Transformer block."""
 
     def __init__(self, dim: int, heads: int, reduction: int, drop_path: float) -> None:
@@ -97,7 +97,7 @@ class MiTB0(Encoder):
             kernel, stride = (7, 4) if stage == 0 else (3, 2)
             number = stage + 1
             self.add_module(f"patch_embed{number}", PatchEmbed(inputs[stage], dim, kernel, stride, kernel // 2))
-            blocks = [Block(dim, heads[stage], reductions[stage], rate) for rate in rates[stage]]
+            blocks = [MixBlock(dim, heads[stage], reductions[stage], rate) for rate in rates[stage]]
             self.add_module(f"block{number}", nn.ModuleList(blocks))
             self.add_module(f"norm{number}", nn.LayerNorm(dim, eps=_EPS))
         self.apply(_initialize)

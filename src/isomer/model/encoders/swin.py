@@ -96,7 +96,7 @@ class WindowAttention(nn.Module):
         return projected
 
 
-class Block(nn.Module):
+class SwinBlock(nn.Module):
     """Pre-norm Transformer block, which attends within windows."""
 
     def __init__(self, dim: int, heads: int, shifted: bool, drop_path: float) -> None:
@@ -149,7 +149,7 @@ class Stage(nn.Module):
     def __init__(self, dim: int, heads: int, drop_paths: list[float], last: bool) -> None:
         super().__init__()
         self.blocks = nn.ModuleList(
-            Block(dim, heads, shifted=index % 2 == 1, drop_path=rate) for index, rate in enumerate(drop_paths)
+            SwinBlock(dim, heads, shifted=index % 2 == 1, drop_path=rate) for index, rate in enumerate(drop_paths)
         )
         self.downsample: nn.Module | None = None if last else PatchMerging(dim)
 

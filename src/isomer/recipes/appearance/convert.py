@@ -1,4 +1,4 @@
-r"""Converts the networks behind `isomer.segment.appearance_features` to ONNX.
+r"""Converts the networks behind `isomer.stream.second_opinion` to ONNX.
 
     python -m isomer.recipes.appearance.convert dinov2-small/model.safetensors head.safetensors appearance.onnx \
         --images FOLDER

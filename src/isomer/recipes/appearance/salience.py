@@ -17,10 +17,10 @@ import torch.nn.functional as F
 from numpy.typing import NDArray
 
 from isomer.datasets.sequences import VideoSequence
-from isomer.files import atomic_path
 from isomer.media.images.files import read_image
 from isomer.networks.dinov2 import Dinov2
 from isomer.recipes.arguments import create_parser, list_videos, run_recipe
+from isomer.system.files import atomic_path
 
 _PENALTY = 0.01  # of the squared weights; so much, because it has to hold for kinds of things that no clip shows
 

@@ -41,7 +41,7 @@ _CROP = 0.75  # smallest part of a sample's sides that a step sees
 _DROPPED = 0.1  # fraction of the features' channels that a sample lacks in a step
 
 
-class Sample(NamedTuple):
+class HeadSample(NamedTuple):
     """A frame of h x w patches."""
 
     features: NDArray[np.float16]  # features of DINOv2, float16 [h, w, 768]
@@ -50,7 +50,7 @@ class Sample(NamedTuple):
     known: NDArray[np.float32]  # fraction of the known pixels, float32 [2 h, 2 w]
 
 
-def encode_samples(encoder: DINOv2Small, samples: TrainingSamples, count: int) -> Iterator[Sample]:
+def encode_samples(encoder: DINOv2Small, samples: TrainingSamples, count: int) -> Iterator[HeadSample]:
     """Yield the first samples with their features."""
     for sample in map(samples.__getitem__, range(count)):
         image = create_input(sample.frame, math.isqrt(sample.mask.size))
@@ -61,15 +61,15 @@ def encode_samples(encoder: DINOv2Small, samples: TrainingSamples, count: int) -
             np.asarray(cv2.resize(values.astype(np.float32), size, interpolation=cv2.INTER_AREA), np.float32)
             for values in (sample.mask == 255, sample.mask != UNKNOWN)
         )
-        yield Sample(features, create_details(sample.frame, sample.flow, *features.shape[:2]), target, known)
+        yield HeadSample(features, create_details(sample.frame, sample.flow, *features.shape[:2]), target, known)
 
 
 class BatchSampler:
     """Draws random crops of samples; those of a batch have one size."""
 
-    def __init__(self, samples: Sequence[Sample]) -> None:
+    def __init__(self, samples: Sequence[HeadSample]) -> None:
         self._random, self._samples = np.random.default_rng(0), samples
-        self._by_shape: dict[tuple[int, ...], list[Sample]] = defaultdict(list)
+        self._by_shape: dict[tuple[int, ...], list[HeadSample]] = defaultdict(list)
         for sample in samples:
             self._by_shape[sample.features.shape].append(sample)
 
@@ -83,7 +83,7 @@ class BatchSampler:
         features, details, target, known = (torch.from_numpy(np.stack(arrays)) for arrays in zip(*items, strict=True))
         return features.float(), scale_details(details.permute(0, 3, 1, 2)), target[:, None], known[:, None]
 
-    def _crop(self, sample: Sample, rows: int, columns: int) -> list[NDArray[Any]]:
+    def _crop(self, sample: HeadSample, rows: int, columns: int) -> list[NDArray[Any]]:
         direction = -1 if self._random.random() < 0.5 else 1
         top, left = self._random.integers(np.subtract(sample.features.shape[:2], (rows, columns)) + 1)
         grids: list[NDArray[Any]] = [sample.features, sample.details, sample.target, sample.known]
@@ -93,7 +93,7 @@ class BatchSampler:
         ]
 
 
-def train(samples: Sequence[Sample], steps: int) -> ObjectHead:
+def train(samples: Sequence[HeadSample], steps: int) -> ObjectHead:
     """Train a head; the average of its weights is returned."""
     torch.manual_seed(0)
     sampler, head = BatchSampler(samples), ObjectHead()

@@ -12,10 +12,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.datasets.masks import read_image_mask
+from isomer.masks import probability_to_uint8
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
 from isomer.runtime import Backend
-from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.training.augmentation import warp_image
 

@@ -20,13 +20,13 @@ from safetensors.torch import save_file
 from torch import Tensor, nn
 
 from isomer.datasets.sequences import VideoSequence
-from isomer.files import atomic_path
 from isomer.model.zoo import create_model
-from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
 from isomer.recipes.corrections.network import CorrectionNetwork
 from isomer.recipes.corrections.samples import GRID, View, ViewSampler, click_errors
 from isomer.runtime import create_backend
+from isomer.system.files import atomic_path
+from isomer.system.process_settings import keep_freed_memory
 from isomer.training.ema import train_average
 from isomer.training.loss import segmentation_loss
 

@@ -12,12 +12,12 @@ from isomer.flow import DISFlow, flow_to_image
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map
+from isomer.masks import probability_to_uint8
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend
-from isomer.segment.appearance_features import add_logits, load_appearance_network
-from isomer.spool import probability_to_uint8
+from isomer.stream.second_opinion import add_logits, load_appearance_network
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import warp_image

@@ -12,9 +12,9 @@ from numpy.typing import NDArray
 
 from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
+from isomer.masks import probability_to_uint8
 from isomer.media.images.resize import downscale
 from isomer.recipes.detail.rough_maps import Example
-from isomer.spool import probability_to_uint8
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
@@ -35,7 +35,7 @@ _MIN_RECALL = 0.8  # from maps that lack more of the mask, the network would lea
 _MIN_AREA = 200  # pixels of an object
 
 
-class Sample(NamedTuple):
+class DetailSample(NamedTuple):
     """A close-up, and the same with other noise and other errors of its map, which stands for the frame before."""
 
     present: Example
@@ -51,7 +51,7 @@ class CloseUpSampler:
             for examples in (images, frames or images)
         )
 
-    def __call__(self, rng: np.random.Generator, side: int) -> Sample:
+    def __call__(self, rng: np.random.Generator, side: int) -> DetailSample:
         """Return a square sample, which depends only on the state of the random number generator."""
         sample, layers = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side), None
         if sample.cues is None or rng.random() > _UNCHANGED:
@@ -67,7 +67,7 @@ class CloseUpSampler:
             cues = np.zeros((side, side, CUES), np.uint8)
         elif layers:
             cues = simulate_cues(rng, image, layers, rough)
-        return Sample(
+        return DetailSample(
             Example(image, mask, rough, cues, share), Example(earlier_image, mask, earlier_rough, cues, share)
         )
 
@@ -158,7 +158,7 @@ def _decorate(rng: np.random.Generator, sample: Example, other: Image) -> Exampl
 
 
 def simulate_last(rng: np.random.Generator, result: NDArray[np.float32], mask: Image) -> NDArray[np.float32]:
-    """Return the network's input `last`, from its probabilities for `Sample.earlier` and the true mask.
+    """Return the network's input `last`, from its probabilities for `DetailSample.earlier` and the true mask.
 
     It is often missing, shifted or wrong, or the network would learn to copy it.
     """

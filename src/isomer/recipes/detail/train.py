@@ -29,13 +29,13 @@ from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.model.zoo import create_model
 from isomer.pipeline import Segmenter
-from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
 from isomer.recipes.detail.convert import export_detail
 from isomer.recipes.detail.network import DetailNetwork
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
-from isomer.recipes.detail.samples import CloseUpSampler, Sample, simulate_last
+from isomer.recipes.detail.samples import CloseUpSampler, DetailSample, simulate_last
 from isomer.recipes.progress import TrainingProgress
+from isomer.system.process_settings import keep_freed_memory
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
 from isomer.training.pruning import prune_blocks
@@ -80,13 +80,15 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
     return average.model
 
 
-def _compute_loss(network: DetailNetwork, samples: Sequence[Sample], inputs: dict[str, NDArray[Any]]) -> Tensor:
+def _compute_loss(network: DetailNetwork, samples: Sequence[DetailSample], inputs: dict[str, NDArray[Any]]) -> Tensor:
     mask = torch.from_numpy(np.stack([sample.present.mask for sample in samples]))
     logits = F.interpolate(network(*map(torch.from_numpy, inputs.values()))[:, None], scale_factor=2, mode="bilinear")
     return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
 
 
-def to_inputs(samples: Sequence[Sample], network: DetailNetwork, rng: np.random.Generator) -> dict[str, NDArray[Any]]:
+def to_inputs(
+    samples: Sequence[DetailSample], network: DetailNetwork, rng: np.random.Generator
+) -> dict[str, NDArray[Any]]:
     """Return the inputs for a batch, by name; `last` is made of this network's result for the frame before."""
     present, earlier = zip(*samples, strict=True)
     side = len(present[0].image)

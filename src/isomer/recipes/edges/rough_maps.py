@@ -12,11 +12,11 @@ from isomer.flow import Flow
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Mask, Probability, iou
 from isomer.networks.sam2 import SIDE, load_sam2
+from isomer.objects.geometry import box_around, spread_points
+from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp
+from isomer.objects.tracking.tracks import LAST_LOGITS, to_map
 from isomer.pipeline import Segmenter
 from isomer.synthetic.scene import Image
-from isomer.tracking.close_up import WHOLE_FRAME, CloseUp
-from isomer.tracking.geometry import box_around, spread_points
-from isomer.tracking.tracks import LAST_LOGITS, to_map
 
 MapScene = Callable[[np.random.Generator, Sequence[Image], Mask, Flow], Sequence[Probability]]
 """Function from three frames, and the object's mask and motion in the second, to the maps of the first two."""

@@ -10,13 +10,12 @@ import numpy as np
 
 from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
-from isomer.masks import iou
+from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
 from isomer.recipes.edges.hair import Values, add_hair
 from isomer.recipes.edges.ropes import draw_ropes
 from isomer.recipes.edges.rough_maps import MapScene
-from isomer.segment.edge_memory import estimate_flow
-from isomer.spool import probability_to_uint8
+from isomer.stream.edge_memory import estimate_flow
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import compress_jpeg

@@ -20,12 +20,10 @@ from safetensors.torch import load_file
 from torch import Tensor
 
 from isomer.datasets.masks import read_image_mask
-from isomer.files import atomic_path
 from isomer.media import open_frames
 from isomer.media.images.files import is_still_image, read_image
 from isomer.media.images.yuv import LUMA
 from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
-from isomer.process_settings import keep_freed_memory
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
 from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
@@ -34,6 +32,8 @@ from isomer.recipes.edges.scenes import SceneMaker
 from isomer.recipes.progress import TrainingProgress
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.synthetic.scene import Image
+from isomer.system.files import atomic_path
+from isomer.system.process_settings import keep_freed_memory
 from isomer.training.ema import MovingAverage
 
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size

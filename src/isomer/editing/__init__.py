@@ -1,0 +1,1 @@
+"""Clicks, boxes and masks that change stored results. `Session` drives all of it."""

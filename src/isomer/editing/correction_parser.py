@@ -1,0 +1,105 @@
+"""Parse the corrections of a command line."""
+
+from __future__ import annotations
+
+import warnings
+from collections import defaultdict
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from isomer.errors import ArgumentError, InputError
+from isomer.media.annotations.mask_sequences import read_mask
+from isomer.media.annotations.rle import RLE, encode_rle
+from isomer.media.frame import FrameSource
+from isomer.media.reading.sampling import resolve_timecode
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import FrameTime
+from isomer.objects.video_objects import position_of
+from isomer.options import VideoOptions
+from isomer.options.object_selector import parse_point, parse_time
+
+_SAME_SHAPE = 0.02  # relative difference of two aspect ratios that rounding of sizes explains
+
+
+def parse_corrections(
+    frame_times: Sequence[FrameTime],
+    *,
+    add: Sequence[str] = (),
+    remove: Sequence[str] = (),
+    box: Sequence[str] = (),
+    mask: Sequence[str] = (),
+    redraw: Sequence[str] = (),
+    object_id: int | None = None,
+    size: tuple[int, int] | None = None,
+    max_pixels: int = VideoOptions.max_pixels,
+    source: FrameSource | None = None,
+) -> list[Correction]:
+    """Return one correction per frame, in their order, and then those that redraw, from options of `isomer correct`.
+
+    `size` is that of the frames, as (width, height): points and boxes may then be in pixels. Timecodes count from
+    that of `source`, the video.
+    """
+    if object_id is not None and not 1 <= object_id <= 255:
+        raise ArgumentError("object", object_id, "object IDs must be 1 to 255")
+    entries: defaultdict[int, dict[str, Any]] = defaultdict(dict)
+
+    def find_frame(text: str) -> int:
+        time = (text if source is None else resolve_timecode(text, source)).rpartition("@")[2]
+        return frame_times[position_of(frame_times, parse_time(time))].index
+
+    for argument, texts in (("add", add), ("remove", remove)):
+        for text in texts:
+            try:
+                point = parse_point(text).in_fractions(size)
+                entries[find_frame(text)].setdefault(argument, []).append((point.x, point.y))
+            except ValueError as error:
+                raise ArgumentError(argument, text, str(error)) from None
+    for argument, texts in (("box", box), ("mask", mask)):
+        for text in texts:
+            value = text.rpartition("@")[0]
+            try:
+                frame_entries = entries[find_frame(text)]
+                if argument in frame_entries:
+                    raise ValueError(f"the frame has a {argument} already; give one")
+                frame_entries[argument] = (
+                    _read_mask(value, size, max_pixels) if argument == "mask" else _parse_box(value, size)
+                )
+                Correction.from_dict({"frame": 0, argument: frame_entries[argument]})
+            except InputError:
+                raise
+            except ValueError as error:
+                raise ArgumentError(argument, text, str(error)) from None
+    redrawn = {}
+    for text in redraw:
+        try:
+            redrawn[find_frame(text)] = {"redraw": True, "detail": True}
+        except ValueError as error:
+            raise ArgumentError("redraw", text, str(error)) from None
+    return [
+        Correction.from_dict({"frame": frame, "number": object_id, **values})
+        for frame, values in (*sorted(entries.items()), *redrawn.items())
+    ]
+
+
+def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
+    """Return the mask in an image file as run lengths."""
+    mask = read_mask(Path(path), max_pixels)
+    height, width = mask.shape
+    if size and mask.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
+        shapes = f"{width}x{height} but the video is {size[0]}x{size[1]}"
+        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=3)
+    return encode_rle(mask.astype(np.uint8))
+
+
+def _parse_box(text: str, size: tuple[int, int] | None) -> tuple[float, ...]:
+    try:
+        x, y, width, height = map(float, text.split(","))
+    except ValueError:
+        raise ValueError("must be a box with a time such as 0.1,0.2,0.3,0.4@3.2s") from None
+    if size and max(width, height) > 1 and all(part.strip().isdecimal() for part in text.split(",")):
+        left, top = x / size[0], y / size[1]
+        return left, top, (x + width) / size[0] - left, (y + height) / size[1] - top
+    return x, y, width, height

@@ -1,0 +1,52 @@
+"""The detector's sightings in some frames of a shot."""
+
+from __future__ import annotations
+
+import cv2
+import numpy as np
+
+from isomer.flow.own_motion import find_own_motion
+from isomer.flow.shot import Shot
+from isomer.masks import Mask
+from isomer.networks.detector import Detect
+from isomer.objects.detection.things import Sighting, Thing, kind_of, remove_repetitions
+from isomer.objects.geometry import Box, coverage, draw_box, overlap
+
+_CENTER: Box = (0.25, 0.2, 0.5, 0.6)  # where a thing is in the second view
+
+
+def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
+    """Return the positions of the frames in which things are sought: the middles of equal parts of a shot."""
+    count = min(max(-(-len(positions) // interval), fewest), len(positions))
+    return [positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count)]
+
+
+def detect_in_frame(shot: Shot, position: int, detect: Detect) -> list[Sighting]:
+    """Return the detector's things in a frame."""
+    image = shot.image(position)
+    moving = find_own_motion(image, shot.image(_find_neighbor(shot, position)))
+    return [
+        Sighting(position, found, _measure_motion(moving, found.box)) for found in remove_repetitions(detect(image))
+    ]
+
+
+def is_named_again(thing: Thing, shot: Shot, detect: Detect) -> bool:
+    """Whether the detector finds a thing's kind also where the thing has half of the view, a familiar size."""
+    position, detection, *_ = max(thing.sightings, key=lambda sighting: sighting.detection.score)
+    image = shot.image(position)
+    corner, sides = np.reshape(detection.box, (2, 2)) * image.shape[1::-1]
+    zoom = 0.5 / max(detection.box[2:])
+    matrix = np.column_stack([zoom * np.eye(2), np.divide(image.shape[1::-1], 2) - zoom * (corner + sides / 2)])
+    view = np.asarray(cv2.warpAffine(image, matrix, image.shape[1::-1], borderValue=cv2.mean(image)), np.uint8)
+    same = (found.box for found in detect(view) if kind_of(found.name) == kind_of(thing.name))
+    return any(overlap(box, _CENTER) > 0.5 for box in same)
+
+
+def _find_neighbor(shot: Shot, position: int) -> int:
+    return next(n for n in (position + 2, position - 2, position + 1, position - 1, position) if n in shot.positions)
+
+
+def _measure_motion(moving: Mask, box: Box) -> float:
+    """Return how much more of a box moves than of the rest of the frame; a third of it counts as all."""
+    inside = draw_box(box, moving.shape)
+    return float(np.clip(3 * (coverage(moving, inside) - coverage(moving, ~inside)), 0, 1))

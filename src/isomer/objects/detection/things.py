@@ -1,0 +1,153 @@
+"""Things: what the detector has found in the sampled frames of a shot, with the evidence for each."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import numpy as np
+
+from isomer.networks.detector import Detection
+from isomer.objects.geometry import Box, compare_boxes, overlap
+from isomer.objects.rules import RULES
+
+ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
+VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
+RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
+LIVING = "person", "animal"
+"""Kinds that a video is likely about even if they rest."""
+
+
+class Sighting(NamedTuple):
+    """A thing in one frame."""
+
+    position: int
+    detection: Detection
+    motion: float = 0.0  # 0 if it moves with the background, up to 1
+
+    @property
+    def weight(self) -> float:
+        """Importance: certain, large, central, living and moving things have most."""
+        x, y, width, height = self.detection.box
+        distance = np.hypot(x + width / 2 - 0.5, y + height / 2 - 0.5)
+        prior = (
+            1 if kind_of(self.detection.name) in LIVING else RULES.thing_weight
+        ) + RULES.motion_weight * self.motion
+        size = (width * height) ** 0.5 * np.exp(-4 * distance**2)
+        return float(self.detection.score**2 * size * prior)
+
+
+@dataclass(eq=False)
+class Thing:
+    """A thing in the sampled frames of a shot.
+
+    Attributes:
+        sightings: Its sightings in the order of their frames.
+        is_doubted: Whether the detector has given it another name in another view.
+    """
+
+    sightings: list[Sighting]
+    is_doubted: bool = False
+
+    @property
+    def name(self) -> str:
+        """The name that is most probable over all sightings."""
+        votes: Counter[str] = Counter()
+        for sighting in self.sightings:
+            votes.update(sighting.detection.names)
+        return max(votes, key=votes.__getitem__)
+
+    @property
+    def weight(self) -> float:
+        """Importance for the shot."""
+        return sum(sighting.weight for sighting in self.sightings)
+
+    @property
+    def confidence(self) -> float:
+        """Highest probability of its name's kind in any frame."""
+        kind, votes = kind_of(self.name), (sighting.detection.names.items() for sighting in self.sightings)
+        return max(sum(p for name, p in vote if kind_of(name) == kind) for vote in votes)
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether the detector is sure of its kind."""
+        return self.confidence >= RULES.certainty and not self.is_doubted
+
+    def pair_boxes(self, other: Thing) -> list[tuple[Box, Box]]:
+        """Return the boxes of both things in the frames that show both."""
+        boxes = {sighting.position: sighting.detection.box for sighting in other.sightings}
+        return [(own.detection.box, boxes[own.position]) for own in self.sightings if own.position in boxes]
+
+
+def link_sightings(frames: Sequence[Sequence[Sighting]]) -> list[Thing]:
+    """Return the things that the sightings in successive sampled frames show, the most important first."""
+    things: list[Thing] = []
+    for number, sightings in enumerate(frames):
+        recent = {sighting.position for frame in frames[max(number - 2, 0) : number] for sighting in frame}
+        open_things = [thing for thing in things if thing.sightings[-1].position in recent]
+        new = list(sightings)
+        while new and open_things:
+            pairs = ((thing, sighting) for thing in open_things for sighting in new)
+            thing, sighting = max(pairs, key=lambda pair: _compare(pair[0].sightings[-1], pair[1]))
+            if _compare(thing.sightings[-1], sighting) < RULES.min_link:
+                break
+            thing.sightings.append(sighting)
+            open_things.remove(thing)
+            new.remove(sighting)
+        things += [Thing([sighting]) for sighting in new]
+    return sorted(things, key=lambda thing: -thing.weight)
+
+
+def remove_repetitions(detections: Sequence[Detection]) -> list[Detection]:
+    """Return the detections of a frame, the most certain first, without those that repeat an earlier one."""
+    kept: list[Detection] = []
+    for detection in detections:
+        if not any(_is_repetition(detection, earlier) for earlier in kept):
+            kept.append(detection)
+    return kept
+
+
+def list_beings(detections: Sequence[Detection]) -> list[list[Box]]:
+    """Return the box of each certain person and animal in a frame, with those of what it rides; the largest first."""
+    certain = [detection for detection in remove_repetitions(detections) if detection.score >= RULES.certainty]
+    items = [item.box for item in certain if item.name in RIDDEN - ANIMALS]
+    beings = sorted((d for d in certain if kind_of(d.name) in LIVING), key=lambda d: -d.box[2] * d.box[3])
+    return [[d.box, *(box for box in items if d.name == "person" and is_ridden(box, d.box))] for d in beings]
+
+
+def is_ridden(box: Box, body: Box) -> bool:
+    """Whether the box of a person is above another one, as that of a rider is."""
+    is_above = body[1] < box[1] and box[0] < body[0] + body[2] / 2 < box[0] + box[2]
+    return is_above and overlap(box, body) > 0
+
+
+def kind_of(name: str) -> str:
+    """Return the group of names that the detector confuses with this one."""
+    return "animal" if name in ANIMALS else "vehicle" if name in VEHICLES else name
+
+
+def is_same_box(box: Box, other: Box) -> bool:
+    """Whether two boxes show one thing."""
+    return compare_boxes(box, other) >= RULES.same_mask
+
+
+def _is_repetition(detection: Detection, other: Detection) -> bool:
+    is_inside = max(overlap(detection.box, other.box), overlap(other.box, detection.box)) > RULES.same_mask
+    is_same = is_same_box(detection.box, other.box) or (is_inside and detection.score < RULES.proof)
+    return is_same and kind_of(detection.name) == kind_of(other.name)
+
+
+def _compare(sighting: Sighting, other: Sighting) -> float:
+    """Return how much two sightings resemble one thing, 0 to 1."""
+    first, second = sighting.detection, other.detection
+    # The detector confuses names, but a thing that has another one in another place is another thing.
+    if first.name != second.name and overlap(first.box, second.box) < RULES.min_share:
+        return 0
+    one, two = np.array(first.box), np.array(second.box)
+    sizes = np.sqrt(one[2:].prod()) + 1e-6, np.sqrt(two[2:].prod()) + 1e-6
+    distance = np.linalg.norm(one[:2] + one[2:] / 2 - two[:2] - two[2:] / 2) / (max(sizes) + 0.2)
+    likeness = np.sqrt(np.prod((np.minimum(one[2:], two[2:]) + 1e-6) / (np.maximum(one[2:], two[2:]) + 1e-6)))
+    kind = 1 if kind_of(first.name) == kind_of(second.name) else 0.3
+    return float(kind * likeness / (1 + distance))

@@ -1,0 +1,81 @@
+"""The tuned values of choosing and tracking; `benchmarks/everyday.py --rule NAME=VALUE` measures another."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class ChoiceRules:
+    """Areas and overlaps are fractions."""
+
+    # Terms of a whole's score beside SAM 2's estimate of its IoU, fitted on the wider set: logarithm of its area,
+    # stability, its IoU with what its points propose, and the part of its outline that borders on other things
+    size_weight: float = 0.75
+    stability_weight: float = 1.8
+    vote_weight: float = 1.7
+    contact_weight: float = 0.6
+    # IoU from which on two masks show the same thing
+    same_mask: float = 0.85
+    # score below the best one's down to which a click may mean another whole
+    doubt: float = 1.0
+    # part of an object from which on a piece of it is a thing of its own
+    min_share: float = 0.2
+    # probability from which on a detection counts
+    certainty: float = 0.85
+    # probability below which a box inside another repeats it, and the detector looks again at a named thing
+    proof: float = 0.95
+    # similarity of two sightings of one thing
+    min_link: float = 0.2
+    # how likely a video is about a thing at rest that does not live, and what motion of its own adds to that
+    thing_weight: float = 0.15
+    motion_weight: float = 1.5
+    # weight of a thing that gets an ID, as a part of the largest
+    bystander: float = 0.1
+
+
+RULES = ChoiceRules()
+
+
+@dataclass(frozen=True)
+class TrackingRules:
+    """The values of the stage that tracks. Support is the fraction of a mask that the proposer's map shows."""
+
+    # frames from the next one to be finished to the last one that is read
+    look_ahead: int = 48
+    # frames between two votes of the proposer; twice as many while they agree with the objects
+    vote_interval: int = 12
+    # support from which on an object begins or returns, and below which it ends
+    min_support: float = 0.6
+    lost_support: float = 0.15
+    # support from which on the outline in a detector's box is taken; the box of a pet often has its owner too
+    box_support: float = 0.8
+    # support from which on a thing begins that moves in front of another object
+    held_support: float = 0.3
+    # area from which on a region that no object explains may become one, and from which on it may in a few frames
+    # only; both as fractions of the area of all objects
+    min_area: float = 0.04
+    large_area: float = 0.25
+    # area below which a region belongs to the object that it is attached to, as a fraction of that object's area
+    attached_area: float = 0.2
+    # frames between two tries to add a smaller region
+    retry_interval: int = 96
+    # area, as a fraction of the frame, from which on a thing at rest that the camera turns to is a new object
+    near_area: float = 0.08
+    # number of main objects, and of bystanders, at one time
+    max_objects: int = 6
+    # disagreement of two key frames from which on the frame in their middle becomes one: the diameter of a disk as a
+    # fraction of the diagonal, or an area as a fraction of that of the objects
+    max_gap_thickness: float = 0.025
+    max_gap_area: float = 0.15
+    # disagreement, as a fraction of those limits, up to which the next key frame may be left out
+    calm_gap: float = 0.4
+    # the same that a key frame is worth where much of the picture moves
+    motion_urgency: float = 1.5
+    # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
+    # runs of SAM 2's encoder
+    allowance: float = 3
+    max_savings: float = 48
+
+
+TRACKING = TrackingRules()

@@ -1,0 +1,130 @@
+"""The first outline of the objects that a map or a box shows: one whole object at a time, as a click finds it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import numpy as np
+
+from isomer.masks import Logits, Mask, iou, touched_regions
+from isomer.objects.geometry import (
+    Box,
+    Point,
+    box_around,
+    coverage,
+    depth_in,
+    distance_to,
+    draw_box,
+    largest_region,
+    measure_thickness,
+    remove_thin,
+    spread_points,
+    subtract,
+)
+from isomer.objects.rules import RULES, TRACKING
+from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp
+from isomer.objects.tracking.wholes import Proposals, Whole
+
+_FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
+_SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
+_MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
+_MAX_TAKEN = 0.7  # fraction of one that other objects may have
+_MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
+_BOX_MARGIN = 0.12  # by which the map may widen a box, as a fraction of the square root of its area
+_SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
+
+
+def find_core(mask: Mask, total_area: float) -> Mask:
+    """Return the largest region of a mask that is thick enough for an object, given the area of all in pixels."""
+    return largest_region(remove_thin(mask, min(_FRINGE * np.hypot(*mask.shape), _SMALL_FRINGE * total_area**0.5)))
+
+
+def select_shown(beings: Sequence[Sequence[Box]], free: Mask, total_area: float) -> list[Sequence[Box]]:
+    """Return those of `list_beings` whose first box has enough of a map for a new object."""
+    boxes = (draw_box(being[0], free.shape) for being in beings)
+    return [
+        being
+        for being, box in zip(beings, boxes, strict=True)
+        if np.count_nonzero(box & free) > max(_MIN_FILL * np.count_nonzero(box), TRACKING.min_area * total_area)
+    ]
+
+
+def outline_objects(
+    close_up: CloseUp, shown: Mask, free: Mask, total_area: float, beings: Sequence[Sequence[Box]] = ()
+) -> list[Logits]:
+    """Return the logits of the objects that explain a part of a map.
+
+    Args:
+        close_up: The frame.
+        shown: Mask of the map.
+        free: The part of it that no object explains yet.
+        total_area: Usual area of all objects in pixels.
+        beings: Result of `select_shown`. These come first, and bring what they ride even if the map lacks it.
+    """
+    objects: list[Logits] = []
+    min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
+    for box, *ridden in beings:
+        logits = outline_box(close_up, _widen(box, free))
+        if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
+            continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
+        if coverage(free, (logits > 0) & ~taken) > TRACKING.box_support and coverage(taken, logits > 0) < _MAX_TAKEN:
+            objects.append(np.max([logits, *(outline_box(close_up, item) for item in ridden)], 0))
+            free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
+    for _ in range(TRACKING.max_objects):
+        if np.count_nonzero(region := find_core(free, total_area)) <= min_area / 2:
+            break
+        logits = _outline_region(close_up, shown, region)
+        mask = logits > 0
+        if np.count_nonzero(mask & free) > max(TRACKING.min_support * np.count_nonzero(mask & ~taken), min_area / 2):
+            objects = [*(other for other in objects if coverage(mask, other > 0) < RULES.same_mask), logits]
+            free, taken = subtract(free, mask), taken | mask
+        else:
+            free = free & ~region
+    if not objects and np.count_nonzero(first) > total_area / 2:  # SAM 2 can track what it does not find by itself
+        return [np.where(first, CERTAIN, -CERTAIN)]
+    return objects
+
+
+def _widen(box: Box, free: Mask) -> Box:
+    """Return a box with what the map shows just outside it: the detector often cuts off a foot or a tail."""
+    inside = draw_box(box, free.shape)
+    is_near = distance_to(inside) < _BOX_MARGIN * np.count_nonzero(inside) ** 0.5
+    return box_around(inside | touched_regions(free & is_near, free & inside))
+
+
+def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:
+    """Return the logits of the best whole in a region. It may be less than the region, or more than the map shows."""
+    proposals = Proposals(close_up, region)
+    candidates = proposals.candidates + close_up.decode(spread_points(region, 3), box=box_around(region))
+    candidates = [c for c in candidates if coverage(shown, c.mask) > TRACKING.min_support] or candidates
+
+    def rate(whole: Whole) -> float:
+        mask = whole.candidate.mask
+        return whole.score + iou(mask, region) + _SUPPORT_WEIGHT * coverage(shown, mask)
+
+    wholes = proposals.rank(candidates) + proposals.rank(proposals.redraw_best(candidates))
+    return max(wholes, key=rate).candidate.logits
+
+
+def outline_box(close_up: CloseUp, box: Box, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> Logits:
+    """Return the logits of the object in a box, perhaps with points on it and off it."""
+    candidates = close_up.decode(add, remove, box)
+    if not add:  # without a point, SAM 2 may be undecided about the content of a box
+        x, y, width, height = box
+        candidates += close_up.decode([(x + width / 2, y + height / 2)], remove, box)
+    inside = draw_box(box, candidates[0].logits.shape)
+    best = max(candidates, key=lambda candidate: _rate_in_box(candidate, inside))
+    is_inverse = not add and _is_backdrop(best.mask, inside)
+    return np.where(inside, -best.logits if is_inverse else best.logits, -CERTAIN)
+
+
+def _rate_in_box(candidate: Candidate, box: Mask) -> float:
+    """Return a score of a mask for a box: it shall fill the box, and not be a pattern of undecided pixels."""
+    fit = iou(draw_box(box_around(candidate.mask), box.shape), box)
+    return candidate.quality + 2 * fit + 2 * candidate.stability
+
+
+def _is_backdrop(mask: Mask, box: Mask) -> bool:
+    """Whether a mask has the rim of a box but not its middle: a plain wall fills a loose box better than a portrait."""
+    depth = depth_in(box)
+    return coverage(mask, box & (depth < 2)) > 0.5 > coverage(mask, depth > depth.max() / 2)

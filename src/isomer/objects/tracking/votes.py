@@ -1,0 +1,94 @@
+"""The votes of a proposer: its maps in some of the key frames that wait. They choose objects, and draw nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import pairwise
+
+import numpy as np
+
+from isomer.flow.frame_window import FrameWindow
+from isomer.flow.warp import carry_map, resize_map
+from isomer.masks import Probability
+from isomer.objects.rules import TRACKING
+from isomer.system.prefetch import check_stop
+
+Propose = Callable[[], Probability]
+"""Runs the proposer on one frame, and returns its probability map, float32 [h, w] of any size."""
+
+_MIN_VOTES = 5  # in a short shot
+_NEIGHBORS = 2  # votes on each side that go into an average
+
+
+class Votes:
+    """The key frames that wait, and the maps of those on which the proposer has run.
+
+    Attributes:
+        keys: Positions of the key frames, in order.
+    """
+
+    def __init__(self, frames: FrameWindow) -> None:
+        self.keys: list[int] = []
+        self._frames = frames
+        self._proposers: dict[int, Propose] = {}
+        self._maps: dict[int, Probability] = {}
+
+    def __getitem__(self, position: int) -> Probability:
+        """Return the map of a key frame at the frames' `map_shape`; the proposer runs if it has not yet."""
+        self._vote(position)
+        return self._maps[position]
+
+    def add_key(self, position: int, propose: Propose) -> None:
+        """Add a key frame after the others."""
+        self.keys.append(position)
+        self._proposers[position] = propose
+
+    def forget_before(self, position: int) -> None:
+        """Remove the earlier key frames."""
+        while self.keys[0] < position:
+            del self._proposers[self.keys[0]]
+            self._maps.pop(self.keys.pop(0), None)
+
+    @property
+    def positions(self) -> list[int]:
+        """Positions of the key frames with a vote, in order."""
+        return sorted(self._maps)
+
+    def collect(self, interval: int) -> None:
+        """Let the proposer vote on the key frames that are so many frames from all votes; fewer in a short shot."""
+        span = self.keys[-1] - self.keys[0]
+        distance = interval if span >= TRACKING.look_ahead else min(interval, span / (_MIN_VOTES - 1))
+        for position in self.keys:
+            later = (other - position >= distance / 2 for other in self._maps if other > position)
+            if all(position - other >= distance for other in self._maps if other <= position) and all(later):
+                self._vote(position)
+
+    def collect_beside(self, position: int) -> None:
+        """Let the proposer vote on the two key frames beside one."""
+        index = self.keys.index(position)
+        for neighbor in self.keys[max(index - 1, 0) : index + 2]:
+            self._vote(neighbor)
+
+    def average(self, position: int) -> Probability:
+        """Return the map of a vote, averaged with those of the votes near it wherever the flow is reliable."""
+        votes = self.positions
+        index, total, weights = votes.index(position), self[position], np.ones_like(self[position])
+        for other in votes[max(index - _NEIGHBORS, 0) : index + _NEIGHBORS + 1]:
+            if other != position:
+                values, weight = self._carry(other, position)
+                total, weights = total + weight * values, weights + weight
+        return np.asarray(total / weights, np.float32)
+
+    def _vote(self, position: int) -> None:
+        if position not in self._maps:
+            check_stop()
+            self._maps[position] = resize_map(self._proposers[position](), *self._frames.map_shape(position))
+
+    def _carry(self, source: int, target: int) -> tuple[Probability, Probability]:
+        """Return a vote as it lies in another key frame, and the confidence of the flow on the way."""
+        path = [position for position in self.keys if min(source, target) <= position <= max(source, target)]
+        values, weight = self[source], np.ones_like(self[source])
+        for before, after in pairwise(path if source < target else path[::-1]):
+            flow, confidence, _ = self._frames.link(after, before)
+            values, weight = carry_map(values, flow), carry_map(weight, flow) * resize_map(confidence, *values.shape)
+        return values, weight

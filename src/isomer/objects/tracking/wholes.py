@@ -1,0 +1,87 @@
+"""The whole things in a part of a frame: rather a person than a shirt, and rather one person than two.
+
+From one point SAM 2 mostly proposes parts. So it also gets other points and a box, and one score ranks all its masks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+
+from isomer.masks import Logits, Mask, iou
+from isomer.objects.geometry import Point, box_around, cell_at, contact, spread_points, subtract
+from isomer.objects.rules import RULES
+from isomer.objects.tracking.close_up import Candidate, CloseUp
+
+_POINTS = 6  # each takes 30 ms
+_SPECK = np.ones((7, 7), np.uint8)  # would widen a box
+_SIDE = 60  # masks are compared at a size at which the area has about this many pixels squared
+
+
+class Whole(NamedTuple):
+    """A candidate with its score, which is higher the more it is a thing of its own."""
+
+    candidate: Candidate
+    score: float
+
+
+def select_likely(wholes: Sequence[Whole], doubt: float) -> list[Whole]:
+    """Return those of some ranked wholes that score at most `doubt` less than the first."""
+    return [whole for whole in wholes if whole.score >= wholes[0].score - doubt]
+
+
+class Proposals:
+    """SAM 2's masks for an area that has one thing or several, and for a user's points on and off one of them.
+
+    Attributes:
+        candidates: All masks.
+        unprompted: Those that do not depend on the user's points.
+    """
+
+    def __init__(self, close_up: CloseUp, area: Mask, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> None:
+        self._close_up = close_up
+        self._step = max(round(np.count_nonzero(area) ** 0.5 / _SIDE), 1)
+        self._area, box = area[:: self._step, :: self._step], box_around(area)
+        answers = {point: close_up.decode([point]) for point in spread_points(area, _POINTS)}
+        self.candidates = close_up.decode(box=box)
+        self.unprompted = self.candidates + [candidate for answer in answers.values() for candidate in answer]
+        if add:
+            answers[add[0]] = close_up.decode(add, remove)
+            self.candidates += close_up.decode(add, remove, box)
+        self.candidates += [candidate for answer in answers.values() for candidate in answer]
+        self._votes = {cell_at(p, area.shape): [self._shrink(c) > 0 for c in answer] for p, answer in answers.items()}
+
+    def redraw_best(self, candidates: Iterable[Candidate]) -> list[Candidate]:
+        """Return the masks for boxes and points of the best candidates: a whole from a single point is ragged."""
+        likely = select_likely(self.rank(candidates), RULES.doubt / 2)  # from a box, any poor mask comes back certain
+        masks = (cv2.morphologyEx(w.candidate.mask.view(np.uint8), cv2.MORPH_OPEN, _SPECK) > 0 for w in likely)
+        answers = (self._close_up.decode(spread_points(mask, 3), box=box_around(mask)) for mask in masks if mask.any())
+        return [max(answer, key=lambda candidate: candidate.quality + candidate.stability) for answer in answers]
+
+    def rank(self, candidates: Iterable[Candidate]) -> list[Whole]:
+        """Return the different ones of some candidates, the best first."""
+        wholes: list[Whole] = []
+        for whole in sorted(map(self._rate, candidates), key=lambda whole: -whole.score):
+            mask = self._shrink(whole.candidate) > 0
+            if all(iou(mask, self._shrink(other.candidate) > 0) < RULES.same_mask for other in wholes):
+                wholes.append(whole)
+        return wholes
+
+    def _rate(self, candidate: Candidate) -> Whole:
+        """A whole is large and certain, borders little on the rest of the area, and its own points propose it."""
+        mask = self._shrink(candidate) > 0
+        votes = [max(iou(mask, v) for v in vote) for cell, vote in self._votes.items() if candidate.logits[cell] > 0]
+        score = (
+            candidate.quality
+            + RULES.size_weight * np.log1p(np.count_nonzero(mask))
+            + RULES.stability_weight * candidate.stability
+            + RULES.vote_weight * np.mean(votes or [0])
+            - RULES.contact_weight * contact(mask, subtract(self._area, mask))
+        )
+        return Whole(candidate, float(score))
+
+    def _shrink(self, candidate: Candidate) -> Logits:
+        return candidate.logits[:: self._step, :: self._step]

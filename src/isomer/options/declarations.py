@@ -1,0 +1,345 @@
+"""The options of segmenting, each declared once: type, default, range and description.
+
+`SegmenterOptions` are those of `isomer.Segmenter`, `VideoOptions` those of `isomer.segment_video`. The command line,
+the server and a batch offer the same ones. An option that is None by default has the value of the quality preset.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import KW_ONLY, dataclass, fields, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from isomer.errors import ArgumentError
+from isomer.options.colors import parse_outline
+from isomer.options.object_selector import list_names, parse_selector, parse_time
+from isomer.options.option_group import OptionGroup, get_options, option
+from isomer.options.presets import QUALITY_PRESETS, FlowEstimator, QualityPreset
+from isomer.options.values import parse_crop, parse_fps
+from isomer.weights import DEFAULT_MODEL, EARLIER_MODEL
+
+if TYPE_CHECKING:
+    from isomer.masks import Window
+    from isomer.model.network import Isomer
+    from isomer.runtime.backend import Backend
+
+BACKENDS = ("auto", "openvino", "onnx", "torch")
+PRECISIONS = ("int8", "float")
+FLOWS = ("dis", "raft")
+FITS = ("cover", "contain", "stretch")
+EDGES = ("map", "refined", "matte")
+_MAX_HELD = 1024  # largest number of frames that an option keeps in memory
+_MAX_REACH = 100  # largest number of pixels by which a mask grows, shrinks or is softened
+
+
+MIN_APPEARANCE = 160
+"""Size below which the appearance network has too few patches to help."""
+
+_PRESET_OPTIONS = frozenset(item.name for item in fields(QualityPreset) if not item.kw_only)
+_STREAM_OPTIONS = {"detail", "appearance", "passes"}  # whoever gives one wants the maps of the networks themselves
+_EARLIER_APPEARANCE = {"fast": 224, "default": 256, "best": 256}  # that `EARLIER_MODEL` has, by quality
+_WEIGHT_OPTIONS = ("appearance", "model", "detail", "passes")  # which can ask for non-commercial weights
+
+
+def _preset_text(name: str) -> str:
+    """Return the value of an option in the default preset, then those that differ: `384; fast: 256, best: 512`."""
+    values = {quality: getattr(preset, name) for quality, preset in QUALITY_PRESETS.items()}
+    default = values.pop("default")
+    others = [f"{quality}: {value}" for quality, value in values.items() if value != default]
+    return f"{default}; {', '.join(others)}" if others else str(default)
+
+
+@dataclass(frozen=True)
+class SegmenterOptions(OptionGroup):
+    """Options of `isomer.Segmenter`: how frames become probability maps."""
+
+    quality: str = option(
+        "default",
+        "preset of options: fast, default or best",
+        choices=tuple(QUALITY_PRESETS),
+        metavar="Q",
+    )
+    model: str | Path | Isomer | None = option(  # noqa: RUF009 (it declares a field)
+        None,
+        "model name, or a checkpoint, ONNX or OpenVINO file",
+        kind=str,
+        python_type="an Isomer network",
+        metavar="M",
+        default_text=_preset_text("model"),
+    )
+    size: int | None = option(
+        None,
+        "network input of about N x N pixels; larger finds smaller objects, time grows with N²",
+        kind=int,
+        minimum=64,
+        maximum=4096,
+        unit=" pixels",
+        default_text=_preset_text("size"),
+    )
+    backend: str | Backend = option(  # noqa: RUF009
+        "auto",
+        "inference backend: openvino, onnx, torch, or auto for the fastest",
+        choices=BACKENDS,
+        python_type="a Backend that runs the main network",
+        metavar="B",
+    )
+    device: str = option(
+        "auto", "where networks run: auto, cpu, cuda, cuda:1, mps, gpu, npu, coreml or directml", metavar="D"
+    )
+    flow: str | FlowEstimator | None = option(  # noqa: RUF009
+        None,
+        "optical flow: dis, or raft for models trained with it (many times slower)",
+        kind=str,
+        choices=FLOWS,
+        python_type="a FlowEstimator",
+        metavar="F",
+        default_text=_preset_text("flow"),
+    )
+    max_step: int = option(
+        4,
+        "largest temporal step of the flow; 1 for precomputed flow",
+        minimum=1,
+        maximum=_MAX_HELD,
+        is_hidden=True,
+    )
+    key_interval: int | None = option(
+        None,
+        "run the network where the picture changes, and on at least every N-th frame; 1 takes several times as long",
+        kind=int,
+        minimum=1,
+        default_text=_preset_text("key_interval"),
+    )
+    views: int | None = option(
+        None,
+        "average 1, 2 or 4 predictions per frame; takes N times as long",
+        kind=int,
+        choices=(1, 2, 4),
+        default_text=_preset_text("views"),
+        is_hidden=True,
+    )
+    smoothing: float | None = option(
+        None,
+        "reduce flicker: weight of the neighboring key frames",
+        kind=float,
+        minimum=0,
+        maximum=10,
+        metavar="W",
+        default_text=_preset_text("smoothing"),
+    )
+    passes: int | None = option(
+        None,
+        "3 turns tracking on, 1 and 2 turn it off",
+        kind=int,
+        choices=(1, 2, 3),
+        default_text=_preset_text("passes"),
+        is_hidden=True,
+    )
+    precision: str | None = option(
+        None,
+        "int8: up to twice as fast in OpenVINO, edges differ slightly; float: full precision",
+        kind=str,
+        choices=PRECISIONS,
+        metavar="P",
+        default_text=_preset_text("precision"),
+    )
+    edges: str = option(
+        "refined",
+        "map (rough), refined, matte (finer, slower)",
+        choices=EDGES,
+        metavar="E",
+    )
+    crop: str | Sequence[int] | None = option(
+        None,
+        "process only this part of the frame, in pixels from the left and top; finds smaller objects",
+        kind=str,
+        metavar="X,Y,W,H",
+        parse=parse_crop,
+    )
+    batch: int = option(1, "frames per network call; more helps on a GPU only", minimum=1, maximum=_MAX_HELD)
+    ahead: int = option(2, "frames that each stage prepares in advance; 0 saves memory", minimum=0, maximum=_MAX_HELD)
+    detail: int | None = option(
+        None,
+        "find limbs and outlines on close-ups of N x N pixels, at least 64; 0 turns it off",
+        kind=int,
+        minimum=0,
+        maximum=1024,
+        unit=" pixels",
+        default_text=f"{_preset_text('detail')}; other models: 0",
+    )
+    appearance: int | None = option(
+        None,
+        "add the second network of the earlier model, on up to N x N pixels; it is non-commercial",
+        kind=int,
+        minimum=0,
+        maximum=1024,
+        unit=" pixels",
+        default_text=f"0; with {EARLIER_MODEL}: {_EARLIER_APPEARANCE['default']}",
+        is_hidden=True,
+    )
+    _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
+    tracking: int | None = option(
+        None,
+        "keep objects steady: outline each once and track it, on close-ups of N x N pixels; 0 turns it off",
+        kind=int,
+        choices=(0, 448, 672, 896),
+        default_text=f"{_preset_text('tracking')}; with a model or detail of your own: 0",
+    )
+
+    @property
+    def window(self) -> Window | None:
+        """Rows and columns of `crop`; None for the whole frame."""
+        return None if self.crop is None else parse_crop(str(self.crop))
+
+    @property
+    def preset_values(self) -> QualityPreset:
+        """Values of the preset options: those given, and the quality preset's for the rest."""
+        given = {name: value for name in _PRESET_OPTIONS if (value := getattr(self, name)) is not None}
+        if self.model is None and (self.detail or self.appearance or self.passes == 2):
+            given["model"] = EARLIER_MODEL  # these values were chosen for it, in versions whose default it was
+        values = replace(QUALITY_PRESETS[self.quality], **given)
+        if self.detail is None and values.model not in (DEFAULT_MODEL, EARLIER_MODEL):
+            values = replace(values, detail=0)  # an evaluation shall measure another model alone
+        has_appearance = values.model == EARLIER_MODEL and values.size >= MIN_APPEARANCE
+        if self.appearance is None and has_appearance and isinstance(self.backend, str):
+            values = replace(values, appearance=_EARLIER_APPEARANCE[self.quality])
+        is_other_model = values.model != DEFAULT_MODEL
+        has_own_stream = is_other_model or not isinstance(self.backend, str) or given.keys() & _STREAM_OPTIONS
+        if self.tracking is None and values.passes == 3:
+            values = replace(values, tracking=values.tracking or QualityPreset.tracking)
+        elif self.tracking is None and has_own_stream:
+            values = replace(values, tracking=0)
+        return values
+
+    def as_dict(self, group: type[OptionGroup]) -> dict[str, Any]:
+        """Return the values of the options that another group has too, by name, with the preset's values."""
+        return super().as_dict(group) | {
+            name: getattr(self.preset_values, name) for name in _PRESET_OPTIONS & get_options(group).keys()
+        }
+
+
+@dataclass(frozen=True)
+class MaskAdjustments(OptionGroup):
+    """Changes to the masks; probability maps stay as they are.
+
+    The order is: threshold, fill holes, remove small regions, grow, shrink, feather.
+    """
+
+    threshold: float = option(
+        0.5,
+        "minimum probability of the object; lower it if parts are missing",
+        minimum=0,
+        maximum=1,
+        is_exclusive=True,
+        metavar="P",
+    )
+    fill_holes: bool = option(False, "fill holes in the mask")
+    min_area: int = option(0, "remove regions smaller than N pixels", minimum=0, unit=" pixels")
+    grow: int = option(0, "expand the mask by N pixels", minimum=0, maximum=_MAX_REACH, unit=" pixels")
+    shrink: int = option(0, "shrink the mask by N pixels", minimum=0, maximum=_MAX_REACH, unit=" pixels")
+    feather: float = option(
+        0.0,
+        "soften the edges of cutouts over N pixels",
+        minimum=0,
+        maximum=_MAX_REACH,
+        unit=" pixels",
+        metavar="N",
+        default_text="0",
+    )
+
+
+@dataclass(frozen=True)
+class VideoOptions(MaskAdjustments, SegmenterOptions):
+    """Options of `isomer.segment_video`: how a video becomes output files."""
+
+    formats: Sequence[str] = option(
+        ("overlay",), "what to write: overlay, masks, cutout, ...", kind=tuple, metavar="F", default_text="overlay"
+    )
+    stride: int = option(1, "process every N-th frame only", minimum=1)
+    objects: bool = option(False, "track objects separately, each with its own ID; reads the video twice")
+    keep: Sequence[str | int] = option(
+        (),
+        "keep only these objects: a name (dog), an ID, a point (0.42,0.55@3.2s), largest, longest, center or all",
+        kind=tuple,
+        metavar="OBJECT",
+        parse=parse_selector,
+    )
+    drop: Sequence[str | int] = option(
+        (), "remove these objects; values as for keep", kind=tuple, metavar="OBJECT", parse=parse_selector
+    )
+    background: str | Path = option(  # noqa: RUF009
+        "#00ff00",
+        "a color, an image, a video, blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
+        metavar="B",
+    )
+    fit: str = option(
+        "cover",
+        "fit the background to the frame: cover (crop), contain (bars) or stretch",
+        choices=FITS,
+        metavar="F",
+    )
+    premultiplied: bool = option(False, "multiply colors by alpha in prores and tiff")
+    audio: bool = option(True, "write videos with their audio")
+    max_pixels: int = option(2**26, "reject frames with more pixels", minimum=1)
+    start: str | int | None = option(
+        None, "first frame to process: a time (12.5s) or a frame index (300)", kind=str, metavar="T", parse=parse_time
+    )
+    end: str | int | None = option(
+        None, "last frame to process: a time (12.5s) or a frame index (300)", kind=str, metavar="T", parse=parse_time
+    )
+    fps: str | float | None = option(None, "frame rate of an image folder", kind=str, metavar="N", parse=parse_fps)
+    names: bool = option(False, "track objects separately and name them: person, dog, ...; downloads a detector once")
+    commercial: bool = option(False, "refuse weights and projects that rule out paid work")
+    _: KW_ONLY
+    invert: bool = option(False, "keep the surroundings in place of the object")
+    behind: str | Path | None = option(  # noqa: RUF009
+        None, "put an image or a video with alpha, such as a title, behind the object", kind=str, metavar="FILE"
+    )
+    outline: str | None = option(
+        None,
+        "draw the rim of a sticker, such as white or white:12; the width is in pixels",
+        kind=str,
+        metavar="COLOR[:WIDTH]",
+        parse=parse_outline,
+    )
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        if self.commercial and (self.preset_values.model != DEFAULT_MODEL or self.appearance):
+            name, value = next((name, value) for name in _WEIGHT_OPTIONS if (value := getattr(self, name)))
+            shown = value if isinstance(value, (str, Path, int)) else type(value).__name__
+            raise ArgumentError(name, shown, "needs weights that commercial=True rules out; leave one out")
+
+    @property
+    def preset_values(self) -> QualityPreset:
+        """Values of the preset options; names need the tracker."""
+        values = super().preset_values
+        if self.uses_detector or self.may_name:
+            values = replace(values, tracking=values.tracking or QualityPreset.tracking)
+        return values
+
+    @property
+    def has_free_weights(self) -> bool:
+        """Whether all weights are known to allow paid work; those of a user's own model are not."""
+        preset = self.preset_values
+        return preset.model == DEFAULT_MODEL and isinstance(self.backend, str) and not preset.non_commercial_weights
+
+    def for_commercial_use(self) -> VideoOptions:
+        """Return the options with `commercial`, and without those that it rules out."""
+        unset: dict[str, Any] = {} if self.has_free_weights else dict.fromkeys(_WEIGHT_OPTIONS)
+        return replace(self, commercial=True, **unset)
+
+    @property
+    def needs_tracking(self) -> bool:
+        """Whether objects are tracked."""
+        return bool(self.objects or self.names or self.keep or self.drop)
+
+    @property
+    def uses_detector(self) -> bool:
+        """Whether the detector is needed."""
+        return bool(self.names or list_names([*self.keep, *self.drop]))
+
+    @property
+    def may_name(self) -> bool:
+        """Whether objects get names if the detector can be had; programs for 0.3.0 and 0.4.0 count on that."""
+        return self.commercial and self.needs_tracking

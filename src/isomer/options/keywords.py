@@ -1,0 +1,142 @@
+"""Options as the keywords of a function.
+
+Editors and type checkers read the names and types below, because they cannot derive them from a dataclass; a test keeps
+them equal to the declarations. Defaults, ranges and descriptions stand only there.
+"""
+
+from __future__ import annotations
+
+import inspect
+import textwrap
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import fields
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypedDict, TypeVar
+
+from isomer.errors import suggestion
+from isomer.options.declarations import VideoOptions
+from isomer.options.object_selector import format_point
+from isomer.options.option_group import get_options
+
+if TYPE_CHECKING:
+    from isomer.model.network import Isomer
+    from isomer.options.presets import FlowEstimator
+    from isomer.runtime.backend import Backend
+
+_Function = TypeVar("_Function", bound=Callable[..., Any])
+
+
+class SegmenterKeywords(TypedDict, total=False):
+    """The keywords of `isomer.Segmenter`."""
+
+    quality: str
+    size: int | None
+    backend: str | Backend
+    device: str
+    flow: str | FlowEstimator | None
+    max_step: int
+    key_interval: int | None
+    views: int | None
+    smoothing: float | None
+    passes: int | None
+    precision: str | None
+    edges: str
+    crop: str | Sequence[int] | None
+    batch: int
+    ahead: int
+    detail: int | None
+    appearance: int | None
+    tracking: int | None
+    keep: Sequence[str | int]
+    drop: Sequence[str | int]
+    names: bool
+    commercial: bool
+
+
+class VideoKeywords(SegmenterKeywords, total=False):
+    """The keywords of `isomer.segment_video`."""
+
+    model: str | Path | Isomer | None
+    threshold: float
+    fill_holes: bool
+    min_area: int
+    grow: int
+    shrink: int
+    feather: float
+    formats: Sequence[str]
+    stride: int
+    objects: bool
+    background: str | Path
+    fit: str
+    premultiplied: bool
+    audio: bool
+    max_pixels: int
+    start: str | int | None
+    end: str | int | None
+    fps: str | float | None
+    invert: bool
+    behind: str | Path | None
+    outline: str | None
+
+
+def read_keywords(function: str, keywords: Mapping[str, Any], known: type, **others: Any) -> VideoOptions:
+    """Return the options of a call.
+
+    Args:
+        function: Name of the called function.
+        keywords: Its keywords.
+        known: The `TypedDict` of those that it takes.
+        **others: Options that it takes as arguments of its own.
+
+    Raises:
+        TypeError: It does not take a keyword.
+        ArgumentError: A value is invalid.
+    """
+    if unknown := [name for name in keywords if name not in known.__annotations__]:
+        hint = suggestion(unknown[0], known.__annotations__)
+        raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}{hint}")
+    values = {**keywords, **others}
+    for name in "keep", "drop":
+        if isinstance(values.get(name), list):
+            values[name] = list(map(format_point, values[name]))
+    return VideoOptions(**values)
+
+
+def show_keywords(known: type) -> Callable[[_Function], _Function]:
+    """Return a decorator that spells out `**options` of a function or a class, for `help` and notebooks.
+
+    Args:
+        known: The `TypedDict` of the keywords. Their descriptions replace the docstring's line `**options: ...`.
+    """
+
+    def decorate(target: _Function) -> _Function:
+        function = vars(target)["__init__"] if isinstance(target, type) else target
+        signature = inspect.signature(function)
+        own = list(signature.parameters.values())[:-1]
+        keywords = [
+            inspect.Parameter(item.name, inspect.Parameter.KEYWORD_ONLY, default=item.default, annotation=item.type)
+            for item in fields(VideoOptions)
+            if item.name in known.__annotations__
+        ]
+        vars(function)["__signature__"] = signature.replace(parameters=[*own, *keywords])
+        lines = []
+        for line in (target.__doc__ or "").splitlines():
+            indentation, marker, _ = line.partition("**options: ")
+            lines += _describe(known.__annotations__, indentation) if marker else [line]
+        target.__doc__ = "\n".join(lines)
+        return target
+
+    return decorate
+
+
+def _describe(names: Collection[str], indentation: str) -> list[str]:
+    """Return the docstring lines of some options."""
+    wrapper = textwrap.TextWrapper(120, initial_indent=indentation, subsequent_indent=indentation + " " * 4)
+    lines = []
+    for name, declaration in get_options(VideoOptions).items():
+        alternative = f"; or {declaration.python_type}" if declaration.python_type else ""
+        is_in_signature = declaration.default is not None or not declaration.default_text
+        default = "" if is_in_signature else f" (default: {declaration.default_text})"
+        if name in names and not declaration.is_hidden:
+            lines += wrapper.wrap(f"{name}: {declaration.description}{alternative}{default}.")
+    return lines

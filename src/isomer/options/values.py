@@ -1,0 +1,44 @@
+"""Frame rates and parts of a frame as users type them."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from isomer.masks import Window
+
+_MIN_CROP = 16  # smallest width and height of a part of the frame, in pixels
+
+
+def parse_fps(text: str) -> Fraction:
+    """Parse frames per second, such as 25, 23.976 or 24000/1001.
+
+    Raises:
+        ValueError: The text is no positive number; the message says what it must be.
+    """
+    try:
+        # A float, such as 29.97002997002997, stands for a small fraction; formats store no others.
+        fps = Fraction(text if "/" in text else float(text.replace(",", "."))).limit_denominator(10_000)
+    except (ValueError, OverflowError, ZeroDivisionError):
+        fps = Fraction(0)
+    if fps <= 0:
+        raise ValueError("must be a number above 0, such as 25 or 30000/1001")
+    if not Fraction(1, 1000) <= fps <= 100_000:
+        raise ValueError("must be 0.001 to 100000")
+    return fps
+
+
+def parse_crop(text: str) -> Window:
+    """Parse a part of the frame, "X,Y,W,H" in pixels: its left and top edge, its width and its height.
+
+    Raises:
+        ValueError: The text is no such part; the message says what it must be.
+    """
+    try:
+        x, y, width, height = (int(part) for part in text.strip("()[]").split(","))
+    except ValueError:
+        x = y = width = height = -1
+    if min(x, y) < 0 or min(width, height) < _MIN_CROP:
+        raise ValueError(f"must be X,Y,W,H: left, top, width and height in pixels, at least {_MIN_CROP} wide and high")
+    return slice(y, y + height), slice(x, x + width)

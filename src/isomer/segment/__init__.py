@@ -1,1 +1,0 @@
-"""The stream: key frames, the network, smoothing, detail and edges."""

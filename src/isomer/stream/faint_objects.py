@@ -1,0 +1,25 @@
+"""Find bystanders in the maps of the default model, which has learned to leave only a trace of them."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from isomer.masks import Probability, label_regions
+from isomer.objects.geometry import remove_thin
+
+_TRACE = 0.001  # probability from which on a pixel may be of a bystander
+_THIN = 0.015  # fraction of the diagonal; thinner traces are noise, or fringes that would join two objects
+_MIN_AREA = 0.3  # of a trace, as a fraction of the area of all objects; smaller ones are mostly bits of scenery
+_PROBABILITY = np.float32(0.9)  # that a bystander gets
+
+
+def add_faint_objects(probability: Probability) -> Probability:
+    """Return a map with the large traces that lie apart from its objects; the same array if there are none."""
+    is_shown = probability >= 0.5
+    if not is_shown.any():
+        return probability
+    traces = remove_thin(probability > _TRACE, _THIN * float(np.hypot(*probability.shape)))
+    count, labels = label_regions(traces.astype(np.float32))
+    is_added = np.bincount(labels.ravel(), minlength=count) >= _MIN_AREA * np.count_nonzero(is_shown)
+    is_added[0] = is_added[labels[is_shown]] = False
+    return np.where(is_added[labels], _PROBABILITY, probability) if is_added.any() else probability

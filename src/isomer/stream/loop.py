@@ -1,0 +1,169 @@
+"""The one loop from the frames of a video to their maps, and everything that it remembers on the way."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Generator, Iterator
+from contextlib import closing
+from functools import partial
+from itertools import starmap
+from typing import NamedTuple, TypeVar
+
+import numpy as np
+
+from isomer.flow import ANCHOR_INTERVAL
+from isomer.flow.backward import BackwardFlow
+from isomer.flow.correspondence import KeyFrameMatcher
+from isomer.masks import Probability
+from isomer.media import Frame
+from isomer.media.frame import HD_FRAME, LARGE_FRAME
+from isomer.media.reading.sampling import chain_frames
+from isomer.objects.tracking.named import Search
+from isomer.options import SegmenterOptions
+from isomer.runtime.machine import usable_cores
+from isomer.stream.cropping import restore_maps
+from isomer.stream.faint_objects import add_faint_objects
+from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.interpolated_frames import interpolate_frames
+from isomer.stream.key_intervals import KeyFrame, group_by_key_frame
+from isomer.stream.live_frames import Request, follow_live
+from isomer.stream.main_object import keep_main_object
+from isomer.stream.map_memory import MapMemory
+from isomer.stream.network_input import PreparedFrame
+from isomer.stream.parking import FrameParking
+from isomer.stream.smoothing import smooth
+from isomer.stream.still_frames import settle_maps
+from isomer.stream.stream_networks import StreamNetworks
+from isomer.stream.tracked_detail import TrackedDetail
+from isomer.stream.tracked_frames import track_frames
+from isomer.system.prefetch import Stages
+from isomer.system.timing import timed_items
+
+_Item = TypeVar("_Item")
+
+
+class MapTask(NamedTuple):
+    """What is asked of the loop for one video."""
+
+    has_objects: bool = False  # whether to draw all objects too, not only the main ones
+    has_flow: bool = False  # whether to estimate the flow to the frame before
+    is_live: bool = False  # whether each frame leaves at once, with the networks' newest result
+    first_position: int = 0  # of the first frame in the video, for a shard
+    search: Search = Search()  # what the detector has found, for the tracker
+
+
+def run_loop(
+    frames: Iterator[Frame], networks: StreamNetworks, options: SegmenterOptions, task: MapTask
+) -> Generator[FrameMaps, None, None]:
+    """Yield the maps of all frames; with a crop, the frames are parts and the maps are of the whole."""
+    first = next(frames)
+    frames, pixels = chain_frames([first], frames), math.prod(first.size)
+    del first  # it may be large
+    with _VideoState(networks, options, task, pixels) as video:
+        draw = video.follow if task.is_live else video.track if networks.sam else video.interpolate
+        maps = settle_maps(draw(video.read_ahead(frames)))
+        if options.window:
+            maps = map(partial(restore_maps, window=options.window), maps)
+        if task.has_flow:
+            backward = BackwardFlow()
+            maps = (item._replace(flow=backward(item.frame, item.starts_shot)) for item in maps)
+        yield from video.hand_over(maps)
+
+
+class _VideoState(Stages):
+    """The state of one video: its threads, the memory of the networks, and the large frames that wait on disk.
+
+    `track`, `interpolate` and `follow` are the three ways to draw its maps.
+    """
+
+    def __init__(self, networks: StreamNetworks, options: SegmenterOptions, task: MapTask, pixels: int) -> None:
+        self._networks, self._preset, self._task = networks, options.preset_values, task
+        self._max_step, self._pixels = options.max_step, pixels
+        self._frames_ahead = 0 if task.is_live else options.ahead
+        # A key frame holds the frames before it, so fewer of these wait if they are large.
+        super().__init__((self._frames_ahead + 1) // 2 if pixels > HD_FRAME else self._frames_ahead)
+        self._memory = MapMemory(networks.second_opinion, self._preset.key_interval, self.add_executor())
+        self._parking: FrameParking | None = None
+        if pixels > LARGE_FRAME and not task.is_live:
+            if isinstance(self._preset.flow, str):
+                self._parking = self.enter_context(closing(FrameParking(self._preset.size)))
+            else:  # the estimators of users may need all pixels
+                self.ahead = 0
+
+    def read_ahead(self, frames: Iterator[Frame]) -> Iterator[Frame]:
+        """Return the frames from a thread of their own; large ones are small until `_fetch`."""
+        return self._queue(map(self._parking.park, frames) if self._parking else frames, self._frames_ahead)
+
+    def hand_over(self, maps: Iterator[FrameMaps]) -> Iterator[FrameMaps]:
+        """Return the maps from a thread of their own."""
+        return self._queue(maps, 2 * self._frames_ahead)
+
+    def track(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:
+        """Let SAM 2 draw the objects for which the main network votes."""
+        networks, preset, task = self._networks, self._preset, self._task
+        assert networks.sam
+
+        def propose(prepared: PreparedFrame, earlier: Frame) -> Probability:
+            if not task.search.has_votes:
+                return np.zeros((1, 1), np.float32)
+            inputs = prepared.network_input or networks.inputs.create_input(prepared.frame, earlier)
+            return self._memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
+
+        maps = track_frames(
+            timed_items("cuts", self.prefetch(networks.inputs.prepare(frames))),
+            propose,
+            networks.sam,
+            TrackedDetail(networks.detail, preset.key_detail),
+            preset,
+            has_objects=task.has_objects,
+            first_position=task.first_position,
+            search=task.search._replace(detect=networks.detect),
+        )
+        return (item._replace(frame=self._fetch(item.frame)) for item in timed_items("tracking", maps))
+
+    def interpolate(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:
+        """Take the main network's maps of the key frames, and fill in the frames between them."""
+        networks, preset = self._networks, self._preset
+
+        def recall(key: KeyFrame, predict: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
+            backward = key.interval.backward if key.interval and not key.is_anchor else None
+            return key, self._memory.update(key.network_input, predict, backward, key.distance)
+
+        needs_matches = preset.smoothing or preset.key_interval > 1 or preset.appearance or preset.detail
+        matcher = KeyFrameMatcher(preset.size) if needs_matches else None
+        prepared = timed_items("cuts", networks.inputs.prepare(frames))
+        keys = timed_items("matching", group_by_key_frame(prepared, matcher))
+        if self._pixels <= HD_FRAME or usable_cores() > 2:  # else one more thread would only hold more frames
+            keys = self.prefetch(keys)
+        maps = starmap(recall, networks.main.run(keys))
+        smoothed = self.prefetch(smooth(maps, preset.smoothing) if preset.smoothing else maps)
+        has_objects = self._task.has_objects
+        return interpolate_frames(smoothed, networks.detail, has_objects, self._fetch, preset.has_faint_bystanders)
+
+    def follow(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:
+        """Move the networks' newest map along the flow, while they work on a later frame."""
+        networks, preset, has_objects = self._networks, self._preset, self._task.has_objects
+        age = 0  # of the memory, in frames
+        last: Probability | None = None
+
+        def predict(request: Request) -> Probability:
+            nonlocal age, last
+            frame, earlier, backward, distance = request
+            age = age + distance if backward and age + distance < ANCHOR_INTERVAL else 0
+            inputs = networks.inputs.create_input(frame, earlier)
+            rough = self._memory.update(inputs, partial(networks.predict, inputs), backward if age else None, distance)
+            if not has_objects:
+                rough = keep_main_object(rough)
+            elif preset.has_faint_bystanders:
+                rough = add_faint_objects(rough)
+            known = [(last, backward)] if backward and age and last is not None else []
+            last = networks.detail(frame.decoded, rough, [backward] if backward else [], known)
+            return last
+
+        return self.enter_context(closing(follow_live(frames, predict, KeyFrameMatcher(preset.size), self._max_step)))
+
+    def _fetch(self, frame: Frame) -> Frame:
+        return self._parking.fetch(frame) if self._parking else frame.replace()
+
+    def _queue(self, items: Iterator[_Item], ahead: int) -> Iterator[_Item]:
+        return self.prefetch(items, min(ahead, 1) if self._pixels > LARGE_FRAME else ahead)

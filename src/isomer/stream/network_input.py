@@ -1,0 +1,101 @@
+"""Inputs of the network: each key frame with a color image of its optical flow."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import partial
+from threading import Lock
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.flow import Flow, FlowEstimator, flow_to_image, select_key_frames
+from isomer.media import Frame
+from isomer.media.images.resize import network_size, resize_image
+from isomer.options import QualityPreset
+from isomer.system.timing import timed
+
+
+class NetworkInput(NamedTuple):
+    """Views of a frame, uint8 [V, h, w, 3]; every second one is mirrored."""
+
+    images: NDArray[np.uint8]
+    flows: NDArray[np.uint8]
+
+
+class PreparedFrame(NamedTuple):
+    """A frame with the input of the network.
+
+    Attributes:
+        frame: The frame.
+        is_key: Whether it is a key frame.
+        starts_shot: Whether it is the first frame of a shot.
+        network_input: Input of a key frame; None for other frames.
+    """
+
+    frame: Frame
+    is_key: bool
+    starts_shot: bool
+    network_input: NetworkInput | None
+
+
+class InputBuilder:
+    """Selects the key frames of videos and creates their network inputs.
+
+    Args:
+        estimator: Optical flow; one thread at a time uses it.
+        preset: Size of the inputs, number of views and distance of the key frames.
+        stride: Number of which width and height are multiples.
+        max_step: Largest temporal step of the flow.
+    """
+
+    def __init__(self, estimator: FlowEstimator, preset: QualityPreset, stride: int, max_step: int) -> None:
+        self._estimator, self._lock = estimator, Lock()
+        self._size, self._stride, self._views = preset.size, stride, preset.views
+        self._select_key_frames = partial(
+            select_key_frames,
+            max_step=max_step,
+            both=preset.views > 1,
+            key_interval=preset.key_interval,
+            is_sparse=preset.detail > 0 or preset.tracking > 0,
+        )
+
+    def prepare(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
+        """Yield all frames of a video, key frames with their network input."""
+        for motion in self._select_key_frames(frames, self._estimate):
+            is_key = bool(motion.flows)
+            network_input = self._create_input(motion.frame, motion.flows) if is_key else None
+            yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)
+
+    def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
+        """Return the network input of a frame that has no later one yet; `earlier` may be the frame itself."""
+        flow = -self._estimate(frame, earlier)
+        return self._create_input(frame, (flow, flow))
+
+    def network_size(self, width: int, height: int) -> tuple[int, int]:
+        """Return the size (width, height) of the network input for frames of this size."""
+        return network_size(width, height, self._size, self._stride)
+
+    @timed("flow")
+    def _estimate(self, source: Frame, target: Frame) -> Flow:
+        with self._lock:
+            return self._estimator(source, target)
+
+    @timed("resize")
+    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
+        size = self.network_size(*frame.size)
+        image = frame.decoded.resize(size)
+        images, flows = [image], [estimated[0]]
+        if self._views > 1:
+            forward, backward = estimated
+            images = [image, np.ascontiguousarray(image[:, ::-1])] * 2
+            flows = [forward, mirror_flow(backward), backward, mirror_flow(forward)]
+        with timed("flow colours"):
+            flow_images = [resize_image(flow_to_image(flow), size) for flow in flows[: self._views]]
+        return NetworkInput(np.stack(images[: self._views]), np.stack(flow_images))
+
+
+def mirror_flow(flow: Flow) -> Flow:
+    """Return the flow of the mirrored frames."""
+    return np.ascontiguousarray(flow[:, ::-1] * np.array([-1, 1], np.float32))

@@ -1,0 +1,91 @@
+"""The stream: frames go in, and come out with their maps and edges. Files, pipes, shards and cameras share it."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterator
+from contextlib import closing
+from operator import itemgetter
+from typing import TYPE_CHECKING
+
+from isomer.flow import Flow
+from isomer.media import Frame, SegmentedFrame
+from isomer.objects.regions.frame_tracker import track_stream
+from isomer.objects.video_objects import add_labels
+from isomer.options import SegmenterOptions
+from isomer.stream.checked_frames import open_capture, validate_frames
+from isomer.stream.cropping import crop_frames
+from isomer.stream.fork_guard import check_process
+from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.loop import MapTask, run_loop
+from isomer.stream.network_input import NetworkInput
+from isomer.stream.stream_networks import StreamNetworks
+from isomer.system.prefetch import prefetch
+from isomer.system.timing import timed_items
+
+if TYPE_CHECKING:
+    from isomer.stream.checked_frames import Frames
+
+
+class Stream:
+    """Gives the frames of a video their maps and edges, one after the other, in memory that does not grow.
+
+    Several threads may use one stream, because all state of a video is in `isomer.stream.loop`.
+
+    Raises:
+        InputError: The model or the device does not exist, or this process is a fork of one with a stream.
+    """
+
+    def __init__(self, options: SegmenterOptions) -> None:
+        check_process()
+        self._options, self._networks = options, StreamNetworks(options)
+
+    @property
+    def tracks(self) -> bool:
+        """Whether the tracker draws the objects and gives them their IDs; it never does for a camera."""
+        return self._networks.sam is not None
+
+    def segment(
+        self, frames: Frames, object_threshold: float | None = None, *, is_live: bool = False
+    ) -> Generator[SegmentedFrame, None, None]:
+        """Yield the frames with their edges, and with `labels` unless the threshold is None; see `draw_maps`."""
+        has_objects, is_tracked = object_threshold is not None, self.tracks and not is_live
+        maps = self.draw_maps(frames, MapTask(has_objects, has_flow=has_objects and not is_tracked, is_live=is_live))
+        return self._add_edges(maps, object_threshold, is_tracked, ahead=0 if is_live else min(self._options.ahead, 1))
+
+    def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps, None, None]:
+        """Yield the maps of a video as results store them. Closing this ends its threads."""
+        return run_loop(self._read(frames), self._networks, self._options, task)
+
+    def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
+        """Yield the network input of each key frame, without running the network."""
+        prepared_frames = self._networks.inputs.prepare(self._read(frames))
+        return (prepared.network_input for prepared in prepared_frames if prepared.network_input)
+
+    def warm_up(self, width: int, height: int) -> None:
+        """Run the networks once for frames of this size, so that the first frame does not wait for them to compile."""
+        if window := self._options.window:
+            height, width = (side.stop - side.start for side in window)
+        self._networks.warm_up(width, height)
+
+    def _read(self, frames: Frames) -> Iterator[Frame]:
+        """Return the validated frames, or the part of them to segment."""
+        check_process()
+        validated = timed_items("decode", validate_frames(open_capture(frames)))
+        return crop_frames(validated, self._options.window) if self._options.window else validated
+
+    def _add_edges(
+        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None, is_tracked: bool, ahead: int
+    ) -> Generator[SegmentedFrame, None, None]:
+        refine_edges = self._networks.edges[is_tracked].start_video()
+
+        def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
+            frame = refine_edges(maps.frame, maps.values)
+            if object_threshold is not None and maps.owners is not None:
+                frame = add_labels(frame, maps.to_labels(object_threshold), object_threshold)
+            return frame, maps.flow
+
+        with closing(stream), closing(prefetch(map(refine, stream), ahead)) as segmented:
+            if object_threshold is None or is_tracked:
+                yield from map(itemgetter(0), segmented)
+            else:
+                yield from track_stream(segmented, object_threshold)

@@ -1,0 +1,68 @@
+"""The networks that some options need. They know nothing of a video, so one set serves many."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from isomer.flow import create_flow
+from isomer.masks import Probability
+from isomer.networks.detector import try_detector
+from isomer.networks.sam2 import load_sam2
+from isomer.options import MIN_APPEARANCE, SegmenterOptions
+from isomer.runtime import Runtime, create_backend
+from isomer.runtime.machine import usable_cores
+from isomer.stream.detail import DetailRefiner
+from isomer.stream.edge_refiner import EdgeRefiner
+from isomer.stream.inference import BatchRunner
+from isomer.stream.network_input import InputBuilder, NetworkInput
+from isomer.stream.second_opinion import load_appearance_network
+
+
+class StreamNetworks:
+    """Loads the networks.
+
+    Attributes:
+        inputs: Selects key frames, and creates the main network's inputs.
+        main: Runs the main network.
+        second_opinion: Runs the earlier model's second network; None without it.
+        sam: The tracker's network; None without tracking.
+        detect: Runs the detector for the tracker; None if the quality does without it, or it cannot be had.
+        detail: Adds limbs and gaps.
+        edges: Draws the edges, by whether the maps are the tracker's; each loads its network when it is used.
+
+    Raises:
+        InputError: The model or the device does not exist.
+    """
+
+    def __init__(self, options: SegmenterOptions) -> None:
+        preset, runtime, backend = options.preset_values, Runtime.from_options(options), options.backend
+        if isinstance(backend, str):
+            # Beside other networks it leaves them cores: threads that wait for a busy one waste their own.
+            threads = max(usable_cores() // 2, 1) if preset.detail or preset.appearance else None
+            backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
+        estimator = create_flow(preset.flow, runtime) if isinstance(preset.flow, str) else preset.flow
+        self.inputs = InputBuilder(estimator, preset, backend.stride, options.max_step)
+        self.main = BatchRunner(backend, options.batch, preset.views)
+        side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
+        self.second_opinion = load_appearance_network(runtime, side) if preset.appearance else None
+        self.detail = DetailRefiner(preset.detail, runtime, preset.detail_network)
+        self.sam = load_sam2(runtime) if preset.tracking else None
+        self.detect = try_detector(runtime, "quality best") if preset.tracking and preset.seeks_objects else None
+        self.edges = {
+            is_tracked: EdgeRefiner(options.edges, runtime, options.window, is_tracked=is_tracked)
+            for is_tracked in (False, True)
+        }
+
+    def predict(self, inputs: NetworkInput) -> Probability:
+        """Return the main network's map of one frame."""
+        return np.asarray(self.main.predict([inputs])[0])
+
+    def warm_up(self, width: int, height: int) -> None:
+        """Run the networks once for frames of this size, because they are compiled at their first call."""
+        size = self.inputs.network_size(width, height)
+        self.main.warm_up(*size)
+        self.detail.warm_up()
+        self.edges[self.sam is not None].warm_up()
+        if self.second_opinion:
+            blank = np.zeros((*size[::-1], 3), np.uint8)
+            self.second_opinion(blank, blank)

@@ -1,0 +1,55 @@
+"""Detail for the tracker's maps. It counts only where they are weak: elsewhere it would let parts blink."""
+
+from __future__ import annotations
+
+import cv2
+import numpy as np
+
+from isomer.flow.correspondence import IntermediateFrame
+from isomer.flow.frame_window import HeldFrames
+from isomer.flow.interpolation import interpolate_object
+from isomer.flow.warp import carry_map, resize_map
+from isomer.masks import Probability
+from isomer.stream import map_memory
+from isomer.stream.detail import DetailRefiner
+from isomer.stream.interpolated_frames import measure_doubt
+from isomer.system.timing import timed
+
+_MIN_WEIGHT = 0.75  # of detail anywhere in a frame, below which it would change hardly any pixel of the mask
+_NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two maps that get detail too
+
+
+class TrackedDetail:
+    """Draws the frames of the tracker.
+
+    Args:
+        refiner: Adds the detail.
+        key_weight: Its weight in key frames. Up to 0.5 it changes the mask only where SAM 2 is the less sure of both.
+    """
+
+    def __init__(self, refiner: DetailRefiner, key_weight: float) -> None:
+        self._refiner, self._key_weight = refiner, key_weight
+
+    @timed("detail")
+    def draw_key(self, frames: HeldFrames, position: int, rough: Probability) -> Probability:
+        """Return the map of a key frame. Its neighbors show what moves, such as a twig in front of the object."""
+        if not (self._key_weight and self._refiner.is_on):
+            return rough
+        neighbors = [frames.link(position, other) for other in (position - 1, position + 1) if other in frames]
+        detailed = resize_map(self._refiner(frames.frame(position).decoded, rough, neighbors), *rough.shape)
+        return np.asarray(rough + np.float32(self._key_weight) * (detailed - rough), np.float32)
+
+    @timed("interpolation")
+    def fill(self, before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
+        """Return the map of a frame between two key frames, with detail where both disagree and the flow fails."""
+        rough, links = interpolate_object(before, after, between), (between.to_before, between.to_after)
+        if not self._refiner.is_on or measure_doubt(before, after, between) <= map_memory.RULES.max_outline_doubt:
+            return rough
+        disagreement = cv2.absdiff(carry_map(before, links[0].flow), carry_map(after, links[1].flow))
+        doubt = np.asarray(1 - cv2.blur(np.maximum(links[0].confidence, links[1].confidence), (5, 5)), np.float32)
+        weight = 2 * cv2.blur(cv2.dilate(disagreement, _NEAR), _NEAR.shape) * resize_map(doubt, *rough.shape)
+        if weight.max() < _MIN_WEIGHT:
+            return rough
+        with timed("detail"):
+            detailed = self._refiner(between.frame.decoded, rough, links, [(before, links[0]), (after, links[1])])
+        return np.asarray(rough + np.minimum(weight, 1) * (resize_map(detailed, *rough.shape) - rough), np.float32)

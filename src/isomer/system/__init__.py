@@ -1,0 +1,1 @@
+"""What the operating system provides: files, processes, threads, and the terminal's progress bar."""

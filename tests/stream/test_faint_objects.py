@@ -1,0 +1,16 @@
+"""Traces in the default model's maps become bystanders."""
+
+import numpy as np
+import pytest
+
+from isomer.stream.faint_objects import add_faint_objects
+
+
+@pytest.mark.parametrize(("trace", "side", "is_found"), [(0.01, 60, True), (0.01, 20, False), (0.0001, 60, False)])
+def test_a_large_trace_is_a_bystander_and_a_fringe_is_none(trace, side, is_found):
+    main, fringe, other = np.s_[40:140, 20:100], np.s_[40:140, 100:140], np.s_[60 : 60 + side, 200 : 200 + side]
+    probability = np.zeros((180, 320), np.float32)
+    probability[main], probability[fringe], probability[other] = 1, 0.01, trace
+    expected = probability >= 0.5
+    expected[other] = is_found
+    assert np.array_equal(add_faint_objects(probability) >= 0.5, expected)

@@ -1,0 +1,296 @@
+"""The stage that chooses objects once and then tracks them, with stand-ins that know boxes by their colors."""
+
+from itertools import count
+from unittest.mock import patch
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+
+from isomer import Segmenter
+from isomer.batch import BatchOptions
+from isomer.batch.shards import Shard
+from isomer.masks import iou
+from isomer.options import VideoOptions
+from isomer.options.output_settings import resume_options
+from isomer.stream.loop import MapTask
+from isomer.stream.tracked_frames import MAX_DELAY
+from isomer.system.stored_formats import BATCH_MANIFEST
+
+
+class ErringBackend(ColorBackend):
+    """Changes its maps with a function of their number and the map."""
+
+    def __init__(self, change=lambda number, values: None):
+        self.change, self.calls = change, 0
+
+    def start(self, frames, flows):
+        maps, self.calls = super().start(frames, flows)(), self.calls + 1
+        self.change(self.calls, maps[0])
+        return lambda: maps
+
+
+def render(boxes, length):
+    frames, truths = zip(*render_boxes(boxes, length), strict=True)
+    return [frame.image for frame in frames], truths
+
+
+def create_segmenter(backend=None, **options):
+    return Segmenter(backend=backend or ColorBackend(), **{"tracking": 448, "detail": 0, "edges": "map"} | options)
+
+
+def worst(frames, truths, *ids):
+    """Return the lowest J, where nothing for nothing is right."""
+    pairs = ((frame.mask(), np.isin(truth, ids)) for frame, truth in zip(frames, truths, strict=True))
+    return min(iou(mask, truth) if truth.sum() > 600 else mask.sum() < 900 for mask, truth in pairs)
+
+
+def lose_lower_half(number, values):
+    values[len(values) // 2 :] *= number % 3 != 0
+
+
+def test_sam_keeps_a_part_that_the_network_loses_and_each_shot_has_its_own_object():
+    first, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + 4 * n, 60))], 4)
+    second, more = render([MovingBox(BLUE, (50, 40), lambda n: (220, 20 + 4 * n))], 2)
+    images = first + [image + (255 - image) // 3 for image in second]
+    streamed = create_segmenter(ErringBackend(lose_lower_half), tracking=0, key_interval=1, smoothing=0)(images)
+    assert worst(streamed, truths + more, 1) < 0.6
+    assert worst(create_segmenter(ErringBackend(lose_lower_half), key_interval=1)(images), truths + more, 1) > 0.9
+
+
+def test_a_long_shot_is_steady_although_the_network_changes_its_mind(color_sam):
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 130)
+    backend = ErringBackend(lose_lower_half)
+    assert worst(create_segmenter(backend)(iter(images)), truths, 1) > 0.9
+    assert backend.calls <= 130 / 10
+
+
+def test_nothing_is_drawn_in_a_video_without_an_object(color_sam):
+    assert not any(frame.mask().any() for frame in create_segmenter()(render([], 3)[0]))
+    assert color_sam.encoded == 0
+
+
+@pytest.mark.parametrize("size", [(40, 70), (25, 44), (14, 20)])
+def test_a_companion_that_touches_the_object_stays(color_sam, size):
+    boxes = [MovingBox(RED, (70, 90), lambda n: (60 + 2 * n, 50)), MovingBox(BLUE, size, lambda n: (130 + 2 * n, 60))]
+    images, truths = render(boxes, 6)
+    first = next(create_segmenter()(images))
+    assert first.mask()[truths[0] == 2].mean() > 0.8
+    assert iou(first.mask(), truths[0] > 0) > 0.9
+
+
+def test_two_that_always_touch_get_two_ids_from_one_run_of_the_encoder(color_sam):
+    boxes = [MovingBox(RED, (70, 90), lambda n: (60 + n, 50)), MovingBox(BLUE, (60, 80), lambda n: (130 + n, 60))]
+    images, truths = render(boxes, 25)
+    for frame, truth in zip(create_segmenter()(images, 0.5), truths, strict=True):
+        assert min(iou(frame.labels == object_id, truth == object_id) for object_id in (1, 2)) > 0.85
+    both, color_sam.encoded = color_sam.encoded, 0
+    list(create_segmenter()(render(boxes[:1], 25)[0]))
+    assert both <= color_sam.encoded + 1
+
+
+@pytest.mark.parametrize("blinks", [False, True])
+def test_a_small_object_is_kept_in_all_frames_or_in_none(color_sam, blinks):
+    def hide_right_half(number, values):
+        values[:, values.shape[1] // 2 :] *= not blinks or number % 3 == 0
+
+    boxes = [MovingBox(RED, (80, 100), lambda n: (30 + 2 * n, 40)), MovingBox(BLUE, (40, 50), lambda n: (240, 60))]
+    images, truths = render(boxes, 8)
+    frames = create_segmenter(ErringBackend(hide_right_half), key_interval=1)(images)
+    assert [frame.mask()[truth == 2].mean() > 0.5 for frame, truth in zip(frames, truths, strict=True)] == [
+        not blinks
+    ] * 8
+
+
+def test_somebody_who_walks_in_leaves_and_returns_is_there_from_the_start_and_keeps_the_id(color_sam):
+    def walk(n):
+        return (
+            (320 - 4 * min(n - 60, 110 - n, 22), 60) if 60 < n < 110 else (320 - 4 * (n - 200), 60) if n > 200 else None
+        )
+
+    boxes = [MovingBox(RED, (70, 90), lambda n: (30 + n % 2, 50)), MovingBox(BLUE, (60, 80), walk)]
+    images, truths = render(boxes, 232)
+    for frame, truth in zip(create_segmenter()(images, 0.5), truths, strict=True):
+        assert set(np.unique(frame.labels)) <= {0, 1, 2}
+        assert np.count_nonzero((frame.labels == 2) ^ (truth == 2)) < 1000, frame.index
+
+
+def test_somebody_who_hurries_through_an_empty_shot_is_found(color_sam):
+    images, truths = render([MovingBox(RED, (60, 80), lambda n: (14 * (n - 64), 60))], 110)
+    frames = list(create_segmenter()(images))
+    assert worst(frames[66:80], truths[66:80], 1) > 0.7
+    assert not any(frame.mask().any() for frame in frames[:48] + frames[100:])
+
+
+@pytest.mark.parametrize(("probability", "length", "is_taken"), [(0.7, 110, False), (1, 110, True), (0.7, 20, True)])
+def test_doubtful_furniture_is_no_object_while_somebody_may_still_come(color_sam, probability, length, is_taken):
+    def doubt_the_furniture(_, values):
+        values[:, : values.shape[1] // 3] *= probability
+
+    walker = MovingBox(RED, (60, 80), lambda n: (320 - 4 * (n - 70), 60) if n > 70 else None)
+    images, truths = render([MovingBox(BLUE, (60, 60), lambda n: (15, 100)), walker], length)
+    frames = list(create_segmenter(ErringBackend(doubt_the_furniture))(images))
+    assert {frame.mask()[130, 45] for frame in frames[:40]} == {is_taken}
+    assert length < 100 or frames[95].mask()[truths[95] == 2].mean() > 0.9
+
+
+def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(color_sam):
+    def hide_the_left(_, values):
+        values[:, : values.shape[1] // 3] = 0
+
+    walker = MovingBox(RED, (60, 80), lambda n: (320 - 6 * (n - 19), 60) if n >= 20 else None)
+    images, truths = render([MovingBox(RED, (60, 60), lambda n: (15, 100) if n < 20 else None), walker], 46)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = list(create_segmenter(ErringBackend(hide_the_left))(images))
+    assert not any(frame.mask()[:, :100].any() for frame in frames)
+    assert worst(frames[28:], truths[28:], 2) > 0.8
+
+
+@pytest.mark.parametrize(("left", "is_kept"), [(70, True), (215, False)])
+def test_weak_votes_keep_a_moving_thing_only_in_front_of_an_object(color_sam, left, is_kept):
+    def show_little_of_it(number, values):
+        rows, columns = np.divide(values.shape, (192, 320))
+        top = 130 if number < 3 else 80
+        values[int(top * rows) : int(130 * rows), int(left * columns) : int((left + 105) * columns)] = 0
+
+    boxes = [MovingBox(RED, (150, 140), lambda n: (40, 16)), MovingBox(BLUE, (70, 60), lambda n: (left + n // 2, 70))]
+    images, truths = render(boxes, 48)
+    frames = create_segmenter(ErringBackend(show_little_of_it))(images)
+    assert {frame.mask()[truth == 2].mean() > 0.8 for frame, truth in zip(frames, truths, strict=True)} == {is_kept}
+
+
+def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
+    def show_it_alone(_, values):
+        values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5
+
+    boxes = [MovingBox(RED, (70, 80), lambda n: (100 + 3 * n, 60)), MovingBox(BLUE, (50, 40), lambda n: (15, 120))]
+    images, truths = render(boxes, 150)
+    noisy = [image + np.uint8(n % 2 * 4) for n, image in enumerate(images)]  # or frames would count as repeated
+    assert worst(create_segmenter(ErringBackend(show_it_alone))(noisy), truths, 1) > 0.7
+
+
+def test_an_object_stays_in_its_own_frames_if_the_tracker_later_goes_over_to_another(color_sam):
+    def hide_the_top(_, values):
+        values[: len(values) * 3 // 5] = 0
+
+    boxes = [
+        MovingBox(RED, (50, 40), lambda n: (30 + 2 * n, 140) if n < 64 else None),
+        MovingBox(RED, (320, 100), lambda n: (0, 0) if n >= 64 else None),  # of the same color, so it is taken
+        MovingBox(BLUE, (50, 40), lambda n: (250, 140 + n % 2)),
+    ]
+    images, truths = render(boxes, 120)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = list(create_segmenter(ErringBackend(hide_the_top))(images))
+    assert worst(frames[:49], truths[:49], 1, 3) > 0.8
+    assert worst(frames[-10:], truths[-10:], 3) > 0.8
+
+
+def test_late_fast_motion_gets_key_frames_and_calm_motion_few(color_sam):
+    def move(n):
+        return 40 + n // 4 + 25 * max(5 - abs(n - 150), 0), 60
+
+    images, truths = render([MovingBox(RED, (70, 80), move)], 170)
+    noisy = [image + np.uint8(n % 2 * 4) for n, image in enumerate(images)]  # or frames would count as repeated
+    with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
+        assert worst(create_segmenter()(noisy), truths, 1) > 0.8
+    assert memorize.call_count < 170 / 12 + 16
+
+
+def test_frames_wait_for_a_bounded_time(color_sam):
+    images, read = render([MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 150)[0], count()
+    source = (image for image, _ in zip(images, read, strict=False))
+    with patch("isomer.stream.stream.prefetch", lambda items, _: (item for item in items)):
+        for frame in create_segmenter(ahead=0)(source):
+            if frame.index == 60:
+                assert next(read) <= 60 + MAX_DELAY + 10  # the flow and the cuts read a few more
+
+
+def test_the_time_of_a_video_that_the_flow_cannot_follow_is_bounded(color_sam):
+    images, _ = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 150)
+    with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
+        list(create_segmenter()(images))
+    assert memorize.call_count < 150 / 2
+
+
+def test_a_shard_has_the_maps_of_the_whole_video_and_ids_outlast_a_restart(color_sam, monkeypatch):
+    for module in "stream.tracked_frames", "batch.shards":
+        monkeypatch.setattr(f"isomer.{module}.RESTART_INTERVAL", 144)
+    boxes = [
+        MovingBox(RED, (70, 80), lambda n: (20 + n // 2, 20)),
+        MovingBox(BLUE, (60, 60), lambda n: (250 - n // 2, 120)),
+    ]
+    frames = [frame for frame, _ in render_boxes(boxes, 290)]
+    stream, shard = create_segmenter(ErringBackend(), size=128)._stream, Shard(144, 160, is_tracked=True)
+    start, stop = shard.needed
+    assert 0 < start < stop < len(frames)
+    whole = list(stream.draw_maps(frames, MapTask(has_objects=True)))
+    part = list(stream.draw_maps(frames[start:stop], MapTask(first_position=start)))
+    assert [maps.frame.index for maps in whole] == list(range(290))
+    assert [maps.starts_shot for maps in whole] == [True] + [False] * 289
+    for position in range(shard.start, shard.stop):
+        np.testing.assert_array_equal(part[position - start].main_values, whole[position].main_values)
+    assert {(maps.owners[60, 55 + n // 2], maps.owners[150, 280 - n // 2]) for n, maps in enumerate(whole)} == {(1, 2)}
+
+
+@pytest.mark.parametrize(
+    ("options", "side"),
+    [
+        ({}, 448),
+        ({"size": 256, "key_interval": 6}, 448),
+        ({"quality": "best"}, 672),
+        ({"quality": "best", "detail": 0}, 672),
+        ({"quality": "best", "passes": 1}, 0),
+        ({"quality": "fast"}, 0),
+        ({"quality": "fast", "passes": 3}, 448),
+        ({"model": "isomer_mobilenet_v2"}, 0),
+        ({"model": "isomer_mobilenet_v2", "tracking": 448}, 448),
+        ({"detail": 256}, 0),
+        ({"appearance": 0}, 0),
+        ({"backend": ColorBackend()}, 0),
+    ],
+)
+def test_options_of_the_networks_turn_tracking_off_also_when_they_are_passed_on(options, side):
+    given = VideoOptions(**options)
+    assert given.preset_values.tracking == side
+    assert VideoOptions(**given.as_dict(VideoOptions)).preset_values.tracking == side
+
+
+@pytest.mark.parametrize("stored", [(2, 2, "float"), (1, 3, "int8")])
+def test_resumed_run_keeps_the_stored_values_of_the_best_preset(stored, tmp_path):
+    settings = dict(zip(("views", "passes", "precision"), stored, strict=True))
+    preset = resume_options(VideoOptions(quality="best"), settings, tmp_path, BATCH_MANIFEST).preset_values
+    assert (preset.views, preset.passes, preset.precision, bool(preset.tracking)) == (*stored, stored[1] == 3)
+
+
+@pytest.mark.parametrize(("stored", "side"), [({}, 0), (BatchOptions().output_settings(), 448)])
+def test_a_run_that_began_without_tracking_goes_on_without_it(stored, side, tmp_path):
+    settings = {"model": "isomer_efficientnet_lite0", "passes": 1, "detail": 256, "appearance": 256} | stored
+    preset = resume_options(BatchOptions(), settings, tmp_path, BATCH_MANIFEST).preset_values
+    assert (preset.tracking, preset.model, preset.appearance) == (side, settings["model"], settings["appearance"])
+
+
+@pytest.mark.parametrize("quality", ["fast", "default", "best"])
+def test_a_commercial_run_resumes_with_its_settings_also_if_an_earlier_version_began_it(quality, tmp_path):
+    options = BatchOptions(quality=quality, commercial=True)
+    settings = options.output_settings()
+    assert resume_options(options, settings, tmp_path, BATCH_MANIFEST).output_settings() == settings
+    earlier = {key: value for key, value in settings.items() if key != "tracking"} | {"detail": 0, "passes": 1}
+    assert resume_options(options, earlier, tmp_path, BATCH_MANIFEST).output_settings() == earlier | {"tracking": 448}
+
+
+@pytest.mark.parametrize("length", [6, 40])
+def test_black_frames_get_no_vote_and_no_object(color_sam, length):
+    def take_flat_frames(_, values):
+        values += not values.any()
+
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 14)
+    black = [np.zeros_like(images[0])] * length
+    frames = list(create_segmenter(ErringBackend(take_flat_frames))(black + images + black))
+    assert worst(frames[length:-length], truths, 1) > 0.85
+    assert not any(frame.mask().any() for frame in frames[:length] + frames[-length:])
+
+
+def test_a_selected_id_is_the_same_object_with_a_crop(color_sam):
+    boxes = [MovingBox(RED, (70, 90), lambda n: (60 + n, 50)), MovingBox(BLUE, (60, 80), lambda n: (130 + n, 60))]
+    images, truths = render(boxes, 8)
+    assert worst(create_segmenter(crop="40,30,200,140", keep=[2])(images), truths, 2) > 0.85

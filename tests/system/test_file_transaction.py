@@ -1,0 +1,205 @@
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from like_windows import refuse_like_windows
+
+from isomer.errors import InputError
+from isomer.system import files
+from isomer.system.files import FileTransaction, atomic_path, remove_partial_files
+
+LONG = "x" * 251 + ".mp4"
+
+
+def read_tree(folder: Path) -> dict[str, str | None]:
+    """Return the content of all files below a folder, None for folders."""
+    return {
+        path.relative_to(folder).as_posix(): None if path.is_dir() else path.read_text()
+        for path in sorted(folder.rglob("*"))
+    }
+
+
+def write_and_fail(folder: Path) -> None:
+    with FileTransaction() as transaction:
+        transaction.file(folder / "a.mp4").write_text("new")
+        (transaction.folder(folder / "masks") / "0.png").write_text("new")
+        transaction.file(folder / "b" / "c" / "d.mp4")
+        raise KeyError
+
+
+def write_with_conflict(folder: Path) -> None:
+    """Write several outputs; a folder with the name of the last file prevents their completion."""
+    with FileTransaction() as transaction:
+        transaction.file(folder / "a.mp4").write_text("new")
+        (transaction.folder(folder / "more" / "masks") / "0.png").write_text("new")
+        masks = transaction.folder(folder / "masks")
+        for name in ("0.png", "1.png", "9.png"):
+            (masks / name).write_text("new")
+        transaction.remove(folder / "masks" / "7.png")
+        (folder / "masks" / "9.png" / "in the way").mkdir(parents=True)
+
+
+@pytest.fixture(params=[True, False], ids=["links", "no links"])
+def with_and_without_links(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_: object) -> None:
+        raise OSError
+
+    if not request.param:
+        monkeypatch.setattr(os, "link", refuse)
+
+
+@pytest.fixture
+def existing_files(tmp_path: Path) -> Path:
+    (tmp_path / "masks").mkdir()
+    for name in ("a.mp4", "masks/0.png", "masks/7.png", "masks/notes.txt"):
+        (tmp_path / name).write_text("old")
+    return tmp_path
+
+
+@pytest.mark.usefixtures("with_and_without_links")
+def test_outputs_appear_together_at_the_end(existing_files: Path) -> None:
+    with FileTransaction() as transaction:
+        transaction.file(existing_files / "a.mp4").write_text("new")
+        transaction.file(existing_files / "b" / "c.gif").write_text("new")
+        (transaction.folder(existing_files / "masks") / "0.png").write_text("new")
+        (transaction.folder(existing_files / "d") / "0.png").write_text("new")
+        transaction.remove(existing_files / "masks" / "7.png")
+        assert (existing_files / "a.mp4").read_text() == "old"
+        assert not (existing_files / "d").exists()
+    assert read_tree(existing_files) == {
+        "a.mp4": "new",
+        "b": None,
+        "b/c.gif": "new",
+        "d": None,
+        "d/0.png": "new",
+        "masks": None,
+        "masks/0.png": "new",
+        "masks/notes.txt": "old",
+    }
+
+
+@pytest.mark.usefixtures("with_and_without_links")
+def test_conflict_changes_no_files(existing_files: Path) -> None:
+    before = read_tree(existing_files)
+    with pytest.raises(InputError, match=r"masks: cannot be written \(Is a directory\); choose another output"):
+        write_with_conflict(existing_files)
+    assert read_tree(existing_files) == {**before, "masks/9.png": None, "masks/9.png/in the way": None}
+
+
+@pytest.mark.usefixtures("with_and_without_links")
+def test_an_output_that_is_open_on_windows_changes_no_files(
+    existing_files: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def write() -> None:
+        with FileTransaction() as transaction:
+            for name in ("masks/0.png", "a.mp4"):
+                transaction.file(existing_files / name).write_text("new")
+
+    refuse_like_windows(monkeypatch)
+    monkeypatch.setattr(files, "_PAUSES", (0,))
+    with (existing_files / "a.mp4").open(), pytest.raises(InputError, match=r"a\.mp4: .* close the programs that"):
+        write()
+    assert [(existing_files / name).read_text() for name in ("masks/0.png", "a.mp4")] == ["old", "old"]
+
+
+def test_error_changes_no_files(existing_files: Path) -> None:
+    before = read_tree(existing_files)
+    with pytest.raises(KeyError):
+        write_and_fail(existing_files)
+    assert read_tree(existing_files) == before
+
+
+def test_folder_created_by_another_process_is_filled(tmp_path: Path) -> None:
+    with FileTransaction() as transaction:
+        (transaction.folder(tmp_path / "masks") / "0.png").write_text("new")
+        (tmp_path / "masks").mkdir()
+        (tmp_path / "masks" / "1.png").write_text("theirs")
+    assert read_tree(tmp_path) == {"masks": None, "masks/0.png": "new", "masks/1.png": "theirs"}
+
+
+def test_names_of_the_maximum_length_work_and_longer_ones_are_refused(tmp_path: Path) -> None:
+    with atomic_path(tmp_path / LONG) as partial_path:
+        partial_path.write_text("new")
+    with FileTransaction() as transaction:
+        (transaction.folder(tmp_path / LONG[:-4]) / LONG).write_text("new")
+    assert sorted(path.name for path in tmp_path.iterdir()) == [LONG[:-4], LONG]
+    with pytest.raises(InputError, match="cannot be written"), atomic_path(tmp_path / f"x{LONG}"):
+        pass
+    with pytest.raises(InputError, match="cannot be written"), FileTransaction() as transaction:
+        transaction.folder(tmp_path / f"x{LONG}")
+    assert len(list(tmp_path.iterdir())) == 2
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="names of files are text")
+def test_names_with_invalid_utf8_are_written(tmp_path: Path) -> None:
+    path = tmp_path / os.fsdecode(b"caf\xe9.mp4")
+    with atomic_path(path) as partial_path:
+        partial_path.write_text("new")
+    assert [os.fsencode(file.name) for file in tmp_path.iterdir()] == [b"caf\xe9.mp4"]
+
+
+def test_folder_instead_of_a_file_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "a.mp4").mkdir()
+    with pytest.raises(InputError, match=r"a\.mp4: is a folder"), FileTransaction() as transaction:
+        transaction.file(tmp_path / "a.mp4")
+
+
+@pytest.mark.skipif(os.name == "nt", reason="links need rights there")
+def test_broken_link_instead_of_a_folder_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "masks").symlink_to("gone")
+    with pytest.raises(InputError, match="masks: is a broken link, not a folder"), FileTransaction() as transaction:
+        transaction.folder(tmp_path / "masks")
+    assert [path.name for path in tmp_path.iterdir()] == ["masks"]
+
+
+@pytest.mark.parametrize("name", ["clip.mp4", LONG])
+def test_partial_files_of_a_killed_process_are_removed(tmp_path: Path, name: str) -> None:
+    (tmp_path / "masks").mkdir()
+    transaction = FileTransaction()  # not closed, as if the process was killed
+    partial_files = [
+        transaction.file(tmp_path / name),
+        transaction.folder(tmp_path / "masks"),
+        transaction.folder(tmp_path / "new"),
+    ]
+    other_partial_files = [transaction.file(tmp_path / f"{name[:-5]}y.mp4"), transaction.folder(tmp_path / "masks2")]
+    for path in (name, "masks", "new"):
+        remove_partial_files(tmp_path / path)
+    assert not any(path.exists() for path in partial_files)
+    assert all(path.exists() for path in other_partial_files)
+
+
+WAITING_SCRIPT = """
+import os, sys
+from pathlib import Path
+from isomer.system.files import FileTransaction
+
+stage = FileTransaction()
+stage.file(Path("clip.mp4"))
+stage.folder(Path("masks"))
+print("there", flush=True)
+sys.stdin.read()
+"""
+
+
+def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path) -> None:
+    if files.os.name == "nt":  # also under the stand-in
+        pytest.skip("locks would keep the file from being written")
+    command = [sys.executable, "-c", WAITING_SCRIPT]
+    with subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        assert process.stdout is not None
+        process.stdout.readline()
+        partial_paths = sorted(tmp_path.iterdir())
+        assert len(partial_paths) == 2
+        for is_alive in (True, False):
+            with FileTransaction() as transaction:
+                transaction.file(tmp_path / "clip.mp4")
+                transaction.folder(tmp_path / "masks")
+                transaction.file(tmp_path / "clip2.mp4")
+            assert [path.exists() for path in partial_paths] == [is_alive] * 2
+            process.kill()
+            process.wait()
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["clip.mp4", "clip2.mp4", "masks"]
