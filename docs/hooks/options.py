@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from importlib import import_module
-from inspect import getdoc
+from inspect import getdoc, signature
 from typing import Any
 
-from griffe import Class, Extension, Function
+from griffe import Class, Extension, Function, Parameter, ParameterKind
 
 
 class DocumentedOptions(Extension):
-    """Puts the options into docstrings."""
+    """Puts the options into docstrings and signatures."""
 
-    def on_class(self, *, cls: Class, **_: Any) -> None:
+    def on_class_members(self, *, cls: Class, **_: Any) -> None:
         """See `_describe`."""
         _describe(cls)
 
@@ -22,7 +22,15 @@ class DocumentedOptions(Extension):
 
 
 def _describe(documented: Class | Function) -> None:
-    """Replace a docstring by that of the object itself, where it stands for options."""
+    """Replace `**options` in a docstring and a signature by the keywords that the object itself shows."""
     if documented.docstring and "**options: " in documented.docstring.value:
         module, _, name = documented.path.rpartition(".")
-        documented.docstring.value = getdoc(getattr(import_module(module), name)) or ""
+        target = getattr(import_module(module), name)
+        documented.docstring.value = getdoc(target) or ""
+        del documented.parameters["options"]
+        for keyword in signature(target).parameters.values():
+            if keyword.name not in documented.parameters:
+                kind, default = ParameterKind.keyword_only, repr(keyword.default)
+                documented.parameters.add(
+                    Parameter(keyword.name, annotation=keyword.annotation, kind=kind, default=default)
+                )

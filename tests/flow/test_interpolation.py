@@ -184,14 +184,14 @@ def test_key_interval_1_runs_the_network_on_every_frame(network: Isomer) -> None
     frames = list(SceneSource(draw_scene(np.random.default_rng(0), (128, 96)), 9))
     segmenter = Segmenter(network, size=96, device="cpu", key_interval=1, edges="map")
     frame_count = 0
-    run = segmenter._stream._backend.start
+    run = segmenter._stream._networks.main._backend.start
 
     def count_frames(*inputs: NDArray[np.uint8]) -> object:
         nonlocal frame_count
         frame_count += len(inputs[0])
         return run(*inputs)
 
-    segmenter._stream._backend.start = count_frames  # type: ignore[method-assign, assignment]
+    segmenter._stream._networks.main._backend.start = count_frames  # type: ignore[method-assign, assignment]
     assert len(list(segmenter(frames))) == frame_count == 9
 
 

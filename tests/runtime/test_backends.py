@@ -174,7 +174,7 @@ def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: 
     """The segmenter has started frames whose results are never read."""
     pytest.importorskip("openvino")
     segmenter = Segmenter(weights, size=96, backend="openvino")
-    segmenter._stream._backend.workers = 3
+    segmenter._stream._networks.main._backend.workers = 3
     expected = list(Segmenter(weights, size=96, backend="openvino", ahead=0)(images))
     for count in (1, 2, 3):
         stream = segmenter(images)

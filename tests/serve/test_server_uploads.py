@@ -180,7 +180,7 @@ def test_large_uploads_are_refused(start: Start, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("query", "message"), [({}, "quality default, size 64"), ({"quality": "best"}, "quality best")]
+    ("query", "message"), [({}, "quality default, size 256"), ({"quality": "best"}, "quality best")]
 )
 def test_a_job_has_the_requested_quality(start: Start, clip: Path, query: dict[str, str], message: str) -> None:
     client = start(stand_ins.fail_with_quality)

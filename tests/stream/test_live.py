@@ -196,14 +196,14 @@ def test_frames_do_not_wait_for_the_networks_and_get_their_newest_map_along_the_
 
     stream = follow_live([frame for frame, _ in rendered], predict, KeyFrameMatcher(384), max_step=4)
     try:
-        *_, (frame, probability, _) = islice(stream, 9)  # while the networks are busy with frame 1
-        assert iou(probability >= 0.5, rendered[frame.index][1] == 1) > 0.72  # 0.54 where it was
+        *_, maps = islice(stream, 9)  # while the networks are busy with frame 1
+        assert iou(maps.values > 127, rendered[maps.frame.index][1] == 1) > 0.72  # 0.54 where it was
     finally:
         release.set()
     done.acquire()
     time.sleep(0.1)  # until the thread has stored its result
-    *_, (frame, probability, _) = stream
-    assert iou(probability >= 0.5, rendered[frame.index][1] > 0) > 0.72
+    *_, maps = stream
+    assert iou(maps.values > 127, rendered[maps.frame.index][1] > 0) > 0.72
 
 
 def test_live_starts_anew_after_a_cut_and_tracks_objects() -> None:

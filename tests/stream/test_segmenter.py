@@ -137,7 +137,7 @@ def test_error_in_any_stage_is_raised_unchanged(network: Isomer, images: list[Im
     failing_segmenter = segmenter(network, **{"flow": raise_error} if stage == "flow" else {})
     if stage == "network":
         raise_error.stride, raise_error.workers, raise_error.start = 32, 1, raise_error  # type: ignore[attr-defined]
-        failing_segmenter._stream._runner = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
+        failing_segmenter._stream._networks.main = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
     with pytest.raises(OwnError):
         list(failing_segmenter(source()))
     assert no_threads()

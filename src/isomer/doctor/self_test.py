@@ -24,9 +24,9 @@ _HOME = Path(str(resources.files("isomer"))) / "doctor"
 _CLIP = _HOME / "clip.mp4"
 _MAPS = _HOME / "maps.png"  # all frames, one below the other
 
-# OpenCV 4 and 5 differ by 0.04 levels and J 0.997, floats and 8-bit integers by 0.988; wrong smoothing gives 0.973.
 _DIFFERENCE = 1.0  # maximum mean difference from the stored maps, in levels of 0 to 255
 _SIMILARITY = 0.98  # minimum J with the stored masks in every frame
+_MIN_CERTAINTY = 32  # levels from the threshold within which a pixel does not count: 8-bit integers may tip it
 
 
 def check_backend(name: str) -> CheckResult:
@@ -45,8 +45,9 @@ def check_backend(name: str) -> CheckResult:
     stored = read_gray(_MAPS).reshape(maps.shape)
     difference = float(np.abs(np.subtract(maps, stored, dtype=np.float32)).mean())
     region = RegionSimilarity()
-    for probability, mask in zip(maps, stored > 128, strict=True):
-        region.step(probability, mask)
+    for probability, reference in zip(maps, stored, strict=True):
+        is_sure = np.abs(reference.astype(np.int16) - 128) >= _MIN_CERTAINTY
+        region.step(probability * is_sure, (reference > 128) & is_sure)
     similarity = min(region.values)
     is_right = difference <= _DIFFERENCE and similarity >= _SIMILARITY
     device = _device(name)
