@@ -12,7 +12,7 @@ from griffe import Class, Extension, Function, Parameter, ParameterKind
 class DocumentedOptions(Extension):
     """Puts the options into docstrings and signatures."""
 
-    def on_class_members(self, *, cls: Class, **_: Any) -> None:
+    def on_class(self, *, cls: Class, **_: Any) -> None:
         """See `_describe`."""
         _describe(cls)
 
@@ -23,14 +23,15 @@ class DocumentedOptions(Extension):
 
 def _describe(documented: Class | Function) -> None:
     """Replace `**options` in a docstring and a signature by the keywords that the object itself shows."""
-    if documented.docstring and "**options: " in documented.docstring.value:
+    if documented.docstring and " **options: " in documented.docstring.value:
         module, _, name = documented.path.rpartition(".")
         target = getattr(import_module(module), name)
         documented.docstring.value = getdoc(target) or ""
-        del documented.parameters["options"]
+        function = documented.members["__init__"] if isinstance(documented, Class) else documented
+        del function.parameters["options"]
         for keyword in signature(target).parameters.values():
-            if keyword.name not in documented.parameters:
+            if keyword.name not in function.parameters:
                 kind, default = ParameterKind.keyword_only, repr(keyword.default)
-                documented.parameters.add(
+                function.parameters.add(
                     Parameter(keyword.name, annotation=keyword.annotation, kind=kind, default=default)
                 )

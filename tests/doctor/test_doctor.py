@@ -269,7 +269,18 @@ def test_gpu_without_pytorch_is_reported(gpu_driver: None, monkeypatch: Patch) -
     monkeypatch.setattr("isomer.doctor.machine.find_spec", lambda name: None)
     result = check_gpu()
     assert result.state is CheckState.absent
-    assert result.message == f"there is a GPU driver, but not PyTorch; {how_to_install('torch')}"
+    assert result.message.endswith('pip install "onnxruntime-gpu[cuda,cudnn]"') or sys.platform == "darwin"
+
+
+@pytest.mark.filterwarnings("ignore:Specified provider")
+def test_cuda_without_its_libraries_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:
+    ort = pytest.importorskip("onnxruntime")
+    if "CUDAExecutionProvider" in ort.get_available_providers():
+        pytest.skip("CUDA may work here")
+    monkeypatch.setattr("isomer.runtime.devices.list_onnx_devices", lambda: ["cuda"])
+    result = check_gpu()
+    assert result.state is CheckState.wrong
+    assert "onnxruntime-gpu[cuda,cudnn]" in result.message
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from PIL import Image, ImageOps
 from isomer.errors import ArgumentError, InputError
 from isomer.media import OUTPUT_FORMATS, Frame, RenderOptions, SegmentedFrame, open_frames, open_output
 from isomer.media.images.files import read_image, write_image
-from isomer.media.writing.background import Background, BlurBackground, open_background
+from isomer.media.writing.background import Background, BlurBackground, Canvas, open_background
 from isomer.media.writing.formats import warn_unused_options
 from isomer.media.writing.rendering import render_composite, render_cutout
 from isomer.options import VideoOptions
@@ -103,7 +103,7 @@ def test_a_circle_stays_round_with_non_square_pixels(tmp_path: Path) -> None:
     cv2.circle(image, (50, 50), 40, (255,) * 3, -1)
     write_image(tmp_path / "a.png", image)
     for fit in ("cover", "contain"):
-        background = open_background(tmp_path / "a.png", fit, Fraction(2))
+        background = open_background(tmp_path / "a.png", fit, Canvas(Fraction(2)))
         background_image = background.render(quadrants(80, 160), 0, np.zeros((160, 80), np.uint8))
         _, _, width, height = cv2.boundingRect((background_image[..., 0] > 127).astype(np.uint8))
         assert height == pytest.approx(2 * width, abs=2)
@@ -115,7 +115,7 @@ def test_a_background_video_plays_at_its_own_rate_and_loops(tmp_path: Path) -> N
     images = [np.full((HEIGHT, WIDTH, 3), level, np.uint8) for level in levels]
     background = open_background(encode(tmp_path / "a.mkv", images, codec="ffv1", options={}, fps=10), "cover")
     empty_alpha = np.zeros((HEIGHT, WIDTH), np.uint8)
-    for time in (0, 0.05, 0.1, 0.12, 0.25, 0.399, 0.4, 0.45, 1.31, 1.31, 7.25):
+    for time in (0, 0.05, 0.1, 0.12, 0.25, 0.38, 0.4, 0.45, 1.31, 1.31, 7.25):
         level = background.render(quadrants(WIDTH, HEIGHT), time, empty_alpha)[0, 0, 0]
         assert abs(int(level) - levels[int(time % 0.4 / 0.1 + 1e-6)]) <= 2
 

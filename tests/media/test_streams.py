@@ -24,8 +24,8 @@ from isomer.system.addresses import describe_address
 @pytest.fixture
 def camera(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     """Yield the URL of a camera that drops twice: it sends dark frames, then larger bright ones, then nothing."""
-    monkeypatch.setattr("isomer.media.reading.live._RETRY_SECONDS", 0.01)
-    monkeypatch.setattr("isomer.media.reading.live._RECONNECT_SECONDS", 0.05)
+    monkeypatch.setattr("isomer.media.reading.network_stream._RETRY_SECONDS", 0.01)
+    monkeypatch.setattr("isomer.media.reading.network_stream._RECONNECT_SECONDS", 0.05)
 
     def serve() -> None:
         for value, side in ((40, 64), (200, 96)):

@@ -70,7 +70,7 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monk
 
     open_session, on_device = onnx_core.open_session, []
 
-    def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None) -> Any:
+    def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None, **_: bool) -> Any:
         if device == "cuda:1":
             on_device.append(file.stem)
         return open_session(file)
@@ -108,14 +108,14 @@ def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None
     calls = []
 
     def create_session(network: bytes, options: object, providers: list[Any]) -> SimpleNamespace:
-        calls.append(providers[0][1])
-        return SimpleNamespace(get_providers=lambda: [providers[0][0]])
+        calls.extend(settings for _, settings in providers[:-1])
+        return SimpleNamespace(get_providers=lambda: [providers[0][0]], get_inputs=list, run=lambda *_: [])
 
     monkeypatch.setattr(onnx_core.ort, "InferenceSession", create_session)
     monkeypatch.setattr(onnx_core.ort, "preload_dlls", lambda: calls.append("preload"), raising=False)
     onnx_core._preload_cuda.cache_clear()
     for device in ("coreml", "cuda:1", "cuda"):
-        onnx_core.open_session(b"", device)
+        onnx_core.open_session(b"", device).run(None, {})
     assert calls == [{"ModelFormat": "MLProgram"}, "preload", {"device_id": "1"}, {}]
 
 
@@ -174,3 +174,43 @@ def test_failed_allocations_are_memory_errors(message: str, expected: type[Excep
 def test_the_table_lists_all_files_of_weights() -> None:
     listed = {name for spec in NETWORKS.values() for name in (*spec.files, spec.card.name)}
     assert listed == {file.name for file in BUNDLED_WEIGHTS.glob("[!_.]*")}
+
+
+def test_after_a_failed_self_test_the_processor_takes_its_usual_precision() -> None:
+    def constant(value: float) -> Callable[[], Any]:
+        return lambda: lambda _: [np.full(4, value, np.float32)]
+
+    assert SelfTest("a", "cuda", constant(1), constant(2), constant(1))({})[0][0] == 1
+    assert SelfTest("a", "cuda", constant(5), constant(2), constant(1))({})[0][0] == 2
+
+
+def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
+    """A GPU runs the graph in this way, and the self-test compares it with OpenVINO."""
+    pytest.importorskip("onnxruntime")
+    inputs = {"image": IMAGES[:, :56, :56].copy()}
+    first, second = (load_network("dinov2", Runtime(name, "cpu", "float"))(inputs)[0] for name in ("onnx", "openvino"))
+    assert np.abs(first - second).mean() < 1e-3 * np.abs(second).mean()
+
+
+@pytest.mark.filterwarnings("ignore:Duplicate provider")
+def test_coreml_gets_fixed_shapes(monkeypatch: Patch) -> None:
+    pytest.importorskip("onnxruntime")
+    from isomer.runtime import onnx_core
+
+    monkeypatch.setitem(onnx_core.PROVIDERS, "coreml", "CPUExecutionProvider")
+    session = onnx_core.open_session(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.onnx", "coreml")
+    create, created = onnx_core._create_session, []
+    monkeypatch.setattr(onnx_core, "_create_session", lambda *values: created.append(create(*values)) or created[-1])
+    for images in IMAGES, IMAGES, IMAGES[:, :, :32].repeat(3, 2):
+        assert session.run(None, {"frames": images, "flows": images})[0].ndim == 3
+    assert [fixed.get_inputs()[0].shape for fixed in created] == [[1, 64, 64, 3], [1, 64, 96, 3]]
+
+
+def test_auto_passes_over_a_device_that_cannot_allocate(monkeypatch: Patch) -> None:
+    torch = pytest.importorskip("torch")
+    from isomer.runtime.pytorch import best_device
+
+    if best_device() != "cpu":
+        pytest.skip("a GPU works here")
+    monkeypatch.setattr(torch.backends.mps, "is_available", lambda: True)
+    assert best_device() == "cpu"

@@ -199,7 +199,7 @@ def _explain_format(text: str) -> str:
 def convert(text: str, kind: type) -> object:
     """Return the typed text as a value of a type, or unchanged if it is none; `Option.check` then refuses it."""
     try:
-        return kind(text)
+        return text if isinstance(text, kind) else kind(text)  # argparse converts a default too
     except ValueError:
         return text
 

@@ -7,12 +7,22 @@ the picture on a local page, which OBS takes as a browser source; with -o it wri
 from __future__ import annotations
 
 import argparse
+import re
+from collections.abc import Sequence
 from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from isomer.cli._arguments import Bounded, add_options, help_group, mention_terms, parse_options, print_result
+from isomer.cli._arguments import (
+    Bounded,
+    add_options,
+    help_group,
+    mention_terms,
+    parse_options,
+    print_next_step,
+    print_result,
+)
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.errors import InputError
 from isomer.options import SegmenterOptions, VideoOptions
@@ -48,6 +58,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="S",
         help="stop after S seconds",
     )
+    output.add_argument(
+        "--camera-size",
+        type=_parse_size,
+        default="1280x720",
+        metavar="WxH",
+        help="size that a camera is asked for; it takes the nearest that it has (default: %(default)s)",
+    )
     add_overwrite_argument(output)
     # Selecting an object needs the whole video, and frames are dropped as necessary.
     without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop")
@@ -63,19 +80,17 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.reading.live import open_live
     from isomer.media.reading.pipe import open_pipe
     from isomer.pipeline import Segmenter
-    from isomer.pipeline.outputs import choose_formats
 
     options = parse_options(VideoOptions, arguments)
     port = parse_options(ServerOptions, arguments).port
-    names = choose_formats(options, arguments.out).formats
+    names = _choose_formats(arguments, options)
     confirm_overwrite(arguments, arguments.out, formats=names)
     formats = [find_format(name) for name in dict.fromkeys(names)]
     latencies = []
     with ExitStack() as stack:
-        stack.enter_context(open_pipe(arguments.source))
-        source = open_live(
-            arguments.source, arguments.seconds, options.max_pixels, options.start, options.end, options.fps
-        )
+        stack.enter_context(open_pipe(arguments.source, may_be_endless=True))
+        of_files = options.max_pixels, options.start, options.end, options.fps
+        source = open_live(arguments.source, arguments.seconds, *of_files, arguments.camera_size)
         paths = output_paths(source, arguments.out, formats) if arguments.out else ()
         outputs = open_outputs(zip(formats, paths, strict=False), source, RenderOptions.from_options(options, source))
         writers = stack.enter_context(outputs) if paths else []
@@ -103,6 +118,23 @@ def run(arguments: argparse.Namespace) -> int:
         + (f"; wrote {', '.join(map(str, paths))}" if paths else ""),
     )
     return 0
+
+
+def _parse_size(text: str) -> tuple[int, int]:
+    if not (match := re.fullmatch(r"([1-9]\d{1,3})[xX]([1-9]\d{1,3})", text)):
+        raise argparse.ArgumentTypeError(f"{text} is no size; write width and height, such as 1280x720")
+    return int(match[1]), int(match[2])
+
+
+def _choose_formats(arguments: argparse.Namespace, options: VideoOptions) -> Sequence[str]:
+    """Return the formats as `isomer segment` chooses them, except that `.mov` alone is an overlay, as in 0.3.0."""
+    from isomer.pipeline.outputs import choose_formats
+
+    names = choose_formats(options, arguments.out).formats
+    if names == ["prores"] and choose_formats(options, None).formats is VideoOptions.formats:
+        print_next_step(arguments, f"{arguments.out}: gets the overlay; for the cutout, add --format prores")
+        return options.formats
+    return names
 
 
 def _open_page(arguments: argparse.Namespace, port: int, options: VideoOptions, source: LiveSource) -> LivePage:

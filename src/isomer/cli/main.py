@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import atexit
+import errno
 import io
 import logging
 import os
@@ -131,6 +132,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         return 1
     except OSError as error:  # not of a file of the user, but for instance of the disk that standard output goes to
         _drop_output()
+        if sys.platform == "win32" and error.errno == errno.EINVAL and not error.filename:  # its broken pipe
+            return 1
         is_access = isinstance(error, (PermissionError, FileNotFoundError, IsADirectoryError, NotADirectoryError))
         remedy = "check it and its permissions" if is_access else "make room, or raise the limit"
         return _fail(f"{error.filename or 'the system'}: {error.strerror or error}; {remedy}")

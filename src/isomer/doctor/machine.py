@@ -4,40 +4,55 @@ from __future__ import annotations
 
 import os
 import shutil
+import sys
 from contextlib import suppress
 from importlib.util import find_spec
 from pathlib import Path
 
 from isomer.doctor.result import CheckResult, CheckState
-from isomer.errors import how_to_install
+from isomer.errors import brief
 from isomer.runtime import machine
+from isomer.runtime.devices import INSTALL_FOR_CUDA
+from isomer.weights import BUNDLED_WEIGHTS
 
 
 def check_gpu() -> CheckResult:
-    """Check whether PyTorch can use a GPU or, without PyTorch, whether ONNX Runtime is built for CUDA."""
+    """Check whether ONNX Runtime can run the networks with CUDA, or else whether PyTorch can use a GPU."""
     from isomer.runtime.devices import has_gpu_driver, list_onnx_devices
 
     if not has_gpu_driver():
         return CheckResult("gpu", CheckState.absent, "no GPU driver found")
+    if "cuda" in list_onnx_devices():
+        return _check_cuda()
     if find_spec("torch") is None:
-        if "cuda" in list_onnx_devices():
-            return CheckResult("gpu", CheckState.ok, "there is a GPU driver, and ONNX Runtime is built for CUDA")
-        return CheckResult(
-            "gpu", CheckState.absent, f"there is a GPU driver, but not PyTorch; {how_to_install('torch')}"
-        )
+        remedy = "try --device coreml" if sys.platform == "darwin" else f"for an NVIDIA GPU, run: {INSTALL_FOR_CUDA}"
+        return CheckResult("gpu", CheckState.absent, f"there is a GPU driver, but nothing uses it; {remedy}")
     import torch
 
     from isomer.runtime.pytorch import best_device
 
     device = best_device()
     if device == "cuda":
-        return CheckResult("gpu", CheckState.ok, f"{torch.cuda.get_device_name()}, by PyTorch {torch.__version__}")
+        used = f"{torch.cuda.get_device_name()}, by PyTorch {torch.__version__}, for the main network only"
+        return CheckResult("gpu", CheckState.ok, f"{used}; for all networks, run: {INSTALL_FOR_CUDA}")
     if device == "mps":
         return CheckResult("gpu", CheckState.ok, f"Apple's, by PyTorch {torch.__version__}")
     if torch.version.cuda is None and torch.version.hip is None:
         problem = f"PyTorch {torch.__version__} is built without GPU support; install the build for your GPU"
         return CheckResult("gpu", CheckState.absent, problem)
     return CheckResult("gpu", CheckState.wrong, f"PyTorch {torch.__version__} cannot use it: {_why_no_cuda()}")
+
+
+def _check_cuda() -> CheckResult:
+    """Open a network: that ONNX Runtime is built for CUDA does not mean that it finds the libraries."""
+    from isomer.runtime.onnx_core import open_session
+
+    try:
+        open_session(BUNDLED_WEIGHTS / "edges.onnx", "cuda")
+    except Exception as error:  # the errors of ONNX Runtime have no common base class
+        problem = f"ONNX Runtime cannot use CUDA ({brief(error)}); check the driver, or run: {INSTALL_FOR_CUDA}"
+        return CheckResult("gpu", CheckState.wrong, problem)
+    return CheckResult("gpu", CheckState.ok, "ONNX Runtime runs the networks with CUDA")
 
 
 def check_cache() -> CheckResult:

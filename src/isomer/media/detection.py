@@ -29,9 +29,10 @@ _SIGNATURES = {
     "exr": rb"\x76\x2f\x31\x01",
     "dpx": rb"SDPX|XPDS",
     "jpeg2000": rb"\0\0\0\x0cjP  |\xff\x4f\xff\x51",
+    "animated avif": rb"(?s:.){4}ftypavis",
     "heif": rb"(?s:.){4}ftyp(?:hei[cxms]|mif1|avif)",
 }
-ANIMATIONS = frozenset({"apng", "animated webp"})
+ANIMATIONS = frozenset({"apng", "animated webp", "animated avif"})
 """Formats of animated images, which are videos."""
 _TARGA = re.compile(rb"(?s:.)[\0\1][\1-\3\x09-\x0b](?s:.){13}[\x08\x0f\x10\x18\x20]")
 """Start of a TGA file, which has no signature, so that others may begin alike."""

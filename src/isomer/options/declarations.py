@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from isomer.errors import ArgumentError
 from isomer.options.colors import parse_outline
 from isomer.options.object_selector import list_names, parse_selector, parse_time
-from isomer.options.option_group import OptionGroup, get_options, option
+from isomer.options.option_group import DefaultNumber, DefaultText, OptionGroup, get_options, option
 from isomer.options.presets import QUALITY_PRESETS, FlowEstimator, QualityPreset
 from isomer.options.values import parse_crop, parse_fps
 from isomer.weights import DEFAULT_MODEL, EARLIER_MODEL
@@ -226,8 +226,9 @@ class MaskAdjustments(OptionGroup):
     """
 
     threshold: float = option(
-        0.5,
+        DefaultNumber(0.5),
         "minimum probability of the object; lower it if parts are missing",
+        kind=float,
         minimum=0,
         maximum=1,
         is_exclusive=True,
@@ -268,8 +269,9 @@ class VideoOptions(MaskAdjustments, SegmenterOptions):
         (), "remove these objects; values as for keep", kind=tuple, metavar="OBJECT", parse=parse_selector
     )
     background: str | Path = option(  # noqa: RUF009
-        "#00ff00",
+        DefaultText("#00ff00"),
         "a color, an image, a video, blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
+        kind=str,
         metavar="B",
     )
     fit: str = option(

@@ -18,6 +18,23 @@ _Group = TypeVar("_Group", bound="OptionGroup")
 _LARGEST = 2**63 - 1  # value of an option without a maximum; libraries overflow above it
 
 
+class DefaultText(str):
+    """A default that differs from the same text when a user gives it; see `is_given`."""
+
+    __slots__ = ()
+
+
+class DefaultNumber(float):
+    """The same for a number."""
+
+    __slots__ = ()
+
+
+def is_given(value: object) -> bool:
+    """Whether an option with such a default has a value of the user, even if that is equal to the default."""
+    return not isinstance(value, (DefaultText, DefaultNumber))
+
+
 @dataclass(frozen=True)
 class Option:
     """Declaration of an option."""

@@ -20,6 +20,7 @@ from isomer.media.labels import object_ids
 from isomer.media.writing.frames import warn_if_empty, write_frames
 from isomer.objects.tracked_object import LazyMaps, MapSequence
 from isomer.options import VideoOptions
+from isomer.options.option_group import is_given
 from isomer.pipeline.points import Location, select_at_points
 from isomer.pipeline.store import create_results, load_stream
 from isomer.results import Results
@@ -140,7 +141,7 @@ def choose_formats(options: _Options, output: str | Path | None) -> _Options:
     """Return options with formats: if none is given, one with the suffix of the output that shows the given layers."""
     if options.formats is not VideoOptions.formats:
         return options
-    has_background = options.background != VideoOptions.background or options.behind is not None
+    has_background = is_given(options.background) or options.behind is not None
     has_layers = has_background or options.outline is not None
     names = ["composite" if has_background else "cutout"] * has_layers
     suffix = "" if output is None or Path(output).is_dir() else Path(output).suffix.lower()

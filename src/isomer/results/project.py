@@ -23,6 +23,7 @@ from isomer.media import FrameSource
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject
 from isomer.options import VideoOptions
+from isomer.options.option_group import is_given
 from isomer.results.project_video import describe_location, fingerprint, search_video
 from isomer.results.results import Results
 from isomer.system.files import FileTransaction, lock_file, report_write_errors
@@ -57,7 +58,7 @@ class Project:
         stored = self.options
         if not (options.keep or options.drop):
             options = replace(options, keep=stored.keep, drop=stored.drop)
-        if options.threshold == VideoOptions.threshold:
+        if not is_given(options.threshold):
             options = replace(options, threshold=stored.threshold)
         fixed = {name: getattr(stored, name) for name in ("stride", "start", "end", "crop")}
         return self.under_terms(replace(options, **fixed))

@@ -15,6 +15,9 @@ if TYPE_CHECKING:
 OPENVINO_DEVICES = ("gpu", "npu")
 ONNX_DEVICES = ("cuda", "coreml", "directml")
 
+INSTALL_FOR_CUDA = 'pip uninstall -y onnxruntime; pip install "onnxruntime-gpu[cuda,cudnn]"'
+"""The line that puts every network on an NVIDIA GPU."""
+
 
 @dataclass(frozen=True)
 class Runtime:

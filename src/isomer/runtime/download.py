@@ -27,29 +27,44 @@ _FLOAT = 1  # ONNX's number for float32
 _log = logging.getLogger(__name__)
 
 
-def fetch_weights(file: HubFile) -> tuple[Path, bytes]:
+def fetch_weights(file: HubFile, folder_variable: str | None = FOLDER_VARIABLE) -> tuple[Path, bytes]:
     """Return the path and the checked content of a file; it is downloaded unless Isomer's or the Hub's cache has it.
+
+    The environment variable may name a folder with the file instead.
 
     Raises:
         InputError: The file cannot be downloaded, or the user's folder lacks it or has another.
     """
-    if folder := os.environ.get(FOLDER_VARIABLE):
+    if folder_variable and (folder := os.environ.get(folder_variable)):
         path = Path(folder) / file.name
         if (content := _read_checked(path, file)) is None:
             problem = "damaged or another file" if path.is_file() else "no such file"
-            raise InputError(f"{path}: {problem}; save {file.url} there, or unset {FOLDER_VARIABLE}")
+            raise InputError(f"{path}: {problem}; save {file.url} there, or unset {folder_variable}")
         return path, content
+    try:
+        return _fetch_cached(file)
+    except _FetchError as error:
+        use = f"in a folder and set {folder_variable} to that folder" if folder_variable else "and give its path"
+        raise InputError(f"{file.repository}: cannot be downloaded {error}, or save {file.url} {use}") from None
+
+
+class _FetchError(Exception):
+    def __init__(self, problem: str, remedy: str) -> None:
+        super().__init__(f"({problem}); {remedy}")
+
+
+def _fetch_cached(file: HubFile) -> tuple[Path, bytes]:
     paths = _list_cached_paths(file)
     for path in paths:
         if (content := _read_checked(path, file)) is not None:
             return path, content
     if is_enabled("HF_HUB_OFFLINE"):
-        raise _download_error(file, "HF_HUB_OFFLINE is set", "unset it")
+        raise _FetchError("HF_HUB_OFFLINE is set", "unset it")
     for path in paths:
         if create_writable(path.parent):
             with report_write_errors(path), _wait_for_lock(path):
                 return path, _read_checked(path, file) or _download(file, path)
-    raise _download_error(file, "no writable cache folder", "set XDG_CACHE_HOME to one")
+    raise _FetchError("no writable cache folder", "set XDG_CACHE_HOME to one")
 
 
 def _list_cached_paths(file: HubFile) -> list[Path]:
@@ -95,19 +110,12 @@ def _download(file: HubFile, path: Path) -> bytes:
         try:
             download_rest(file, part)
         except DownloadError as error:
-            raise _download_error(file, error.problem, error.remedy) from None
+            raise _FetchError(error.problem, error.remedy) from None
         if (content := _read_checked(part, file)) is not None:
             retry_while_open(lambda: part.replace(path))
             return content
         part.unlink()
-    raise _download_error(file, "it arrived damaged", "try again")
-
-
-def _download_error(file: HubFile, problem: str, remedy: str) -> InputError:
-    return InputError(
-        f"{file.repository}: cannot be downloaded ({problem}); {remedy}, or save {file.url} in a folder and set "
-        f"{FOLDER_VARIABLE} to that folder"
-    )
+    raise _FetchError("it arrived damaged", "try again")
 
 
 def add_weights(graph: bytes, checkpoint: bytes) -> bytes:

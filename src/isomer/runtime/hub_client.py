@@ -6,10 +6,12 @@ The Hub's own client would add 34 MB to every installation, and begins at byte 0
 from __future__ import annotations
 
 import logging
+import re
 import ssl
 import time
 from collections.abc import Generator
 from contextlib import closing
+from email.message import Message
 from email.utils import mktime_tz, parsedate_tz
 from http import HTTPStatus
 from http.client import HTTPException, InvalidURL
@@ -96,7 +98,7 @@ def _request(file: HubFile, start: int) -> Generator[tuple[int, bytes], None, No
                 position += len(chunk)
     except HTTPError as error:
         error.close()
-        raise _describe_status(error.code, error.headers.get("Retry-After", "")) from None
+        raise _describe_status(error.code, error.headers) from None
     except (InvalidURL, ValueError):  # their messages would quote a password or the token
         raise DownloadError("an invalid setting", "check HF_ENDPOINT, HF_TOKEN and the timeouts", None) from None
     except (OSError, HTTPException) as error:
@@ -104,8 +106,11 @@ def _request(file: HubFile, start: int) -> Generator[tuple[int, bytes], None, No
         raise DownloadError(cause if isinstance(cause, str) else reason(cause)) from None
 
 
-def _describe_status(status: int, retry_after: str) -> DownloadError:
-    problem, pause = f"HTTP status {status}", _parse_pause(retry_after.strip())
+def _describe_status(status: int, headers: Message) -> DownloadError:
+    problem, pause = f"HTTP status {status}", _parse_pause(headers.get("Retry-After", "").strip())
+    # The Hub states the seconds until its limit ends in another header, which its other answers have too.
+    if status == HTTPStatus.TOO_MANY_REQUESTS and (limit := re.search(r"\bt=(\d+)", headers.get("RateLimit", ""))):
+        pause = max(pause, _parse_pause(limit[1]))
     if status == HTTPStatus.UNAUTHORIZED:
         return DownloadError(problem, "check HF_TOKEN, or set HF_HUB_DISABLE_IMPLICIT_TOKEN=1", None)
     if pause > _MAX_PAUSE:

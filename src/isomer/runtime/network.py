@@ -57,7 +57,7 @@ def load_network(
     def load(target: Runtime, is_reduced: bool = runtime.precision != "float") -> NetworkFunction:
         if target.backend == "onnx":
             require(f"the network {name}", "onnx", "onnxruntime")
-            return _load_in_onnxruntime(path, target.device, threads)
+            return _load_in_onnxruntime(path, target.device, threads, is_float=not is_reduced)
         require(f"the network {name}", "openvino", "openvino")
         # With PyTorch as the backend, results are the reference for the others.
         if int8 and is_reduced and target.device == "cpu" and runtime.backend != "torch":
@@ -71,20 +71,33 @@ def load_network(
     if target is None or target.device == "cpu":
         return load(runtime.on_cpu())
     # In integers, the processor's results would differ too much from those of a sound device.
-    return SelfTest(name, target.device, partial(load, target), partial(load, runtime.on_cpu(), is_reduced=False))
+    on_cpu = partial(load, runtime.on_cpu())
+    return SelfTest(name, target.device, partial(load, target), on_cpu, partial(on_cpu, is_reduced=False))
 
 
 class SelfTest:
     """A network on a device, whose first result is compared with the processor's.
 
     If they differ, or the device ever raises an error, the processor takes over.
+
+    Args:
+        name: Name of the network, for the note.
+        device: Name of the device.
+        load: Loads the network on the device.
+        load_on_cpu: Loads it on the processor.
+        load_reference: Loads it there for the comparison, if that needs more precision.
     """
 
     def __init__(
-        self, name: str, device: str, load: Callable[[], NetworkFunction], load_on_cpu: Callable[[], NetworkFunction]
+        self,
+        name: str,
+        device: str,
+        load: Callable[[], NetworkFunction],
+        load_on_cpu: Callable[[], NetworkFunction],
+        load_reference: Callable[[], NetworkFunction] | None = None,
     ) -> None:
         self._name, self._device = name, device
-        self._load, self._load_on_cpu = load, load_on_cpu
+        self._load, self._load_on_cpu, self._load_reference = load, load_on_cpu, load_reference or load_on_cpu
         self._on_device: NetworkFunction | None = None
         self._on_cpu: NetworkFunction | None = None
         self._lock = Lock()
@@ -105,7 +118,7 @@ class SelfTest:
     def _test(self, inputs: Inputs) -> list[NDArray[np.float32]]:
         run = self._load()
         outputs = run(inputs)
-        for actual, expected in zip(outputs, self._load_on_cpu()(inputs), strict=True):
+        for actual, expected in zip(outputs, self._load_reference()(inputs), strict=True):
             limit = _TOLERANCE * np.abs(expected).mean() + _NOISE
             if actual.shape != expected.shape or not np.abs(actual - expected).mean() <= limit:  # also for NaN
                 raise ValueError("its results differ from the processor's")
@@ -161,10 +174,10 @@ def _load_in_openvino(
     return run
 
 
-def _load_in_onnxruntime(path: Path | bytes, device: str, threads: int | None) -> NetworkFunction:
+def _load_in_onnxruntime(path: Path | bytes, device: str, threads: int | None, is_float: bool) -> NetworkFunction:
     from isomer.runtime.onnx_core import open_session
 
-    session = open_session(path, device, threads)
+    session = open_session(path, device, threads, is_float=is_float)
 
     def run(inputs: Inputs) -> list[NDArray[np.float32]]:
         with report_lack_of_memory():

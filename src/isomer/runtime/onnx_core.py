@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Mapping
 from contextlib import redirect_stdout
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
+from threading import Lock
+from typing import Any
 
 # Read once, on import. Otherwise ONNX Runtime stores an identifier of the device and sends events to its developers.
 os.environ["ORT_DISABLE_TELEMETRY"] = "1"
@@ -24,11 +27,39 @@ PROVIDERS = {
 }
 """Devices of ONNX Runtime, with its names for them."""
 
+_DIRECTML_LOCK = Lock()  # it fails if two threads create or run sessions at once, even different ones
+_PRELOAD_LOCK = Lock()
 
-def open_session(network: Path | bytes, device: str = "cpu", threads: int | None = None) -> ort.InferenceSession:
-    """Open a file or a serialized network on the processor, or on a device of `PROVIDERS` such as `cuda:1`."""
+
+def open_session(
+    network: Path | bytes, device: str = "cpu", threads: int | None = None, *, is_float: bool = False
+) -> ort.InferenceSession:
+    """Open a file or a serialized network.
+
+    Args:
+        network: The network.
+        device: `cpu`, or a device of `PROVIDERS` such as `cuda:1`.
+        threads: Number of threads on the processor; by default one per core.
+        is_float: Whether to skip a graph's rounding to 8 bits. Other devices always do: there it only costs time.
+    """
+    kind = device.partition(":")[0]
+    if kind == "coreml":
+        return _FixedShapes(network, device)
+    if kind == "directml":
+        with _DIRECTML_LOCK:
+            return _OneAtATime(_create_session(network, device, threads, is_float=True))
+    return _create_session(network, device, threads, is_float or device != "cpu")
+
+
+def _create_session(
+    network: Path | bytes, device: str, threads: int | None, is_float: bool, sides: Mapping[str, int] | None = None
+) -> ort.InferenceSession:
     options = ort.SessionOptions()
     options.intra_op_num_threads = threads or 0
+    for entry in ("session.disable_quant_qdq", "session.enable_quant_qdq_cleanup") if is_float else ():
+        options.add_session_config_entry(entry, "1")
+    for name, side in (sides or {}).items():
+        options.add_free_dimension_override_by_name(name, side)
     if device == "cpu":
         return ort.InferenceSession(network, options, providers=["CPUExecutionProvider"])
     kind, _, number = device.partition(":")
@@ -38,12 +69,43 @@ def open_session(network: Path | bytes, device: str = "cpu", threads: int | None
     if kind == "coreml":
         settings = {"ModelFormat": "MLProgram"}  # the default format lacks LayerNorm and GELU
     elif kind == "cuda":
-        _preload_cuda()
+        with _PRELOAD_LOCK:  # two threads that redirect the output at once would never restore it
+            _preload_cuda()
     providers = [(provider, settings), "CPUExecutionProvider"]
     session = ort.InferenceSession(network, options, providers=providers)
     if provider not in session.get_providers():  # it has fallen back to the processor
         raise RuntimeError(f"{provider} does not start")
     return session
+
+
+class _OneAtATime:
+    """A session of DirectML."""
+
+    def __init__(self, session: ort.InferenceSession) -> None:
+        self._session = session
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._session, name)
+
+    def run(self, outputs: list[str] | None, inputs: Mapping[str, Any]) -> Any:
+        with _DIRECTML_LOCK:
+            return self._session.run(outputs, inputs)
+
+
+class _FixedShapes:
+    """Sessions of CoreML, one for each shape of the inputs: it leaves nodes with open shapes to the processor."""
+
+    def __init__(self, network: Path | bytes, device: str) -> None:
+        self._described = _create_session(network, "cpu", None, is_float=True)
+        self._open = lru_cache(4)(lambda *sides: _create_session(network, device, None, True, dict(sides)))
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._described, name)
+
+    def run(self, outputs: list[str] | None, inputs: Mapping[str, Any]) -> Any:
+        axes = (zip(given.shape, inputs[given.name].shape, strict=True) for given in self._described.get_inputs())
+        sides = {name: side for pairs in axes for name, side in pairs if isinstance(name, str)}
+        return self._open(*sides.items()).run(outputs, inputs)
 
 
 @cache

@@ -44,15 +44,20 @@ class TorchBackend(Backend):
 
 def best_device() -> str:
     """Name the fastest kind of device here: cuda, mps or cpu."""
-    if torch.cuda.is_available():
-        return "cuda"
-    return "mps" if torch.backends.mps.is_available() else "cpu"
+    reported = {"cuda": torch.cuda.is_available(), "mps": torch.backends.mps.is_available()}
+    # Virtual Macs report MPS, but cannot allocate any of its memory.
+    return next((name for name, is_reported in reported.items() if is_reported and _can_allocate(name)), "cpu")
+
+
+def _can_allocate(name: str) -> bool:
+    try:
+        torch.zeros(1, device=name).cpu()
+    except (RuntimeError, AssertionError):
+        return False
+    return True
 
 
 def _device(name: str) -> torch.device:
-    try:
-        device = torch.device(best_device() if name == "auto" else name)
-        torch.zeros(1, device=device).cpu()
-    except (RuntimeError, AssertionError) as error:
-        raise ArgumentError("device", name, "not available here; use auto or cpu") from error
-    return device
+    if name != "auto" and not _can_allocate(name):
+        raise ArgumentError("device", name, "not available here; use auto or cpu")
+    return torch.device(best_device() if name == "auto" else name)

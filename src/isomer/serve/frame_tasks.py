@@ -45,13 +45,12 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
     with shorten_paths(folder), Results() as excerpt, warnings.catch_warnings():
         warnings.simplefilter("ignore")  # that this frame is empty
         source, maps = open_upload(folder, limits), select_maps(results, options)
-        start = position - position % get_memory_length(
-            results.is_tracked
-        )  # the edges remember the frames from there on
+        start = position - position % get_memory_length(results.is_tracked)  # from where the edges remember
         for index in range(start, position + 1):
             excerpt.append(results.frame_times[index], maps[index])
         excerpt.has_old_edges, excerpt.is_tracked = results.has_old_edges, results.is_tracked
-        edges = VideoOptions(edges=options.edges, crop=read_crop(folder))
+        hardware = {name: getattr(options, name) for name in ("backend", "device", "precision")}
+        edges = VideoOptions(edges=options.edges, crop=read_crop(folder), **hardware)
         frames = read_frames(source, start, position + 1)
         [frame] = deque(read_results(frames, excerpt, edges, keeps_network=True), maxlen=1)
         return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, RenderOptions.from_options(options, source)))

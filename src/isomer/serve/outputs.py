@@ -17,6 +17,7 @@ from typing import Any
 from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS
 from isomer.options import VideoOptions
+from isomer.options.option_group import is_given
 from isomer.serve import result_tasks, tasks
 from isomer.serve.editor import Editor
 from isomer.serve.errors import OutdatedError, QueueFullError
@@ -81,7 +82,8 @@ class OutputCache:
             corrections = job.corrections
             if kind == PREVIEW and not (corrections or options.needs_tracking) and options.edges == VideoOptions.edges:
                 return folder / PREVIEW_VIDEO
-            path = folder / OUTPUTS / _digest(corrections) / _digest(vars(options)) / f"{kind}{result_suffix(kind)}"
+            settings = _digest([vars(options), bool(options.behind) and is_given(options.background)])
+            path = folder / OUTPUTS / _digest(corrections) / settings / f"{kind}{result_suffix(kind)}"
             if path.exists() and path not in self._writing:
                 return path
             if len(self._writing) > self.store.limits.queue:

@@ -170,7 +170,7 @@ class Preview:
 
     def __init__(self, path: Path) -> None:
         self._path = path
-        with av.open(str(path)) as container:
+        with av.open(str(path.absolute())) as container:
             packets = list(_read_packets(container))
         self._timestamps = [packet.pts or 0 for packet in packets]
         self._key_frames = [position for position, packet in enumerate(packets) if packet.is_keyframe]
@@ -207,14 +207,17 @@ class Preview:
                 for frame in stages.prefetch(starmap(render, stages.prefetch(self._decode(positions)))):
                     writer.write(frame)
                     report(frame.index, len(self._timestamps))
-            with av.open(str(run)) as container:
+            with av.open(str(run.absolute())) as container:
                 new_packets |= zip(positions, _read_packets(container), strict=True)
             run.unlink()
         self._replace_packets(path, new_packets)
 
     def _replace_packets(self, path: Path, new_packets: dict[int, Packet[VideoStream]]) -> None:
         """Write the preview with other packets at some positions."""
-        with av.open(str(self._path)) as base, av.open(str(path), "w", options={"movflags": "+faststart"}) as container:
+        with (
+            av.open(str(self._path.absolute())) as base,
+            av.open(str(path.absolute()), "w", options={"movflags": "+faststart"}) as container,
+        ):
             streams = [container.add_stream_from_template(stream) for stream in base.streams]
             positions = iter(range(len(self._timestamps)))
             for packet in base.demux():
@@ -240,7 +243,7 @@ class Preview:
         """Yield frames at some positions, in order, each with its probability map times 255, uint8 [H, W]."""
         needed, reformatter = set(positions), VideoReformatter()
         position_at = {timestamp: position for position, timestamp in enumerate(self._timestamps)}
-        with av.open(str(self._path)) as container:
+        with av.open(str(self._path.absolute())) as container:
             stream = container.streams.video[0]
             stream.thread_type = "AUTO"
             for run in self._find_runs(needed):

@@ -26,7 +26,7 @@ from typing import Any
 from isomer.errors import InputError
 from isomer.media import Frame, FrameSource
 from isomer.media.images.files import is_still_image
-from isomer.media.writing.background import open_background
+from isomer.media.writing.background import Canvas, open_background
 from isomer.options import VideoOptions
 from isomer.pipeline.store import fill_results, load_stream
 from isomer.results import Results
@@ -77,7 +77,7 @@ def check_background(path: Path, limits: Limits, report: Report) -> None:
     try:
         if not is_still_image(path):
             check_video(path, limits)
-        open_background(path, VideoOptions.fit, max_pixels=limits.pixels)
+        open_background(path, VideoOptions.fit, Canvas(max_pixels=limits.pixels))
     except InputError as error:
         raise InputError(
             f"background: not an image or a video that can be read, or more than {limits.pixels} pixels (--pixels of "

@@ -28,6 +28,7 @@ from isomer.model.checkpoint import load_encoder
 from isomer.model.config import IsomerConfig
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
+from isomer.runtime.download import fetch_weights
 from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.system.processes import exit_with_parent
 from isomer.system.stored_formats import TRAINING_STATE
@@ -35,6 +36,15 @@ from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig
 from isomer.training.interrupt import STOP_SIGNALS
 from isomer.training.pool import PooledSamples
 from isomer.training.samples import Batch, TrainingSamples, collate
+from isomer.weights import HubFile
+
+_SWIN_TINY = HubFile(
+    "microsoft/swin-tiny-patch4-window7-224",
+    "d00d478bfaf1f417d34a1186673ad4b4be264c51",
+    "model.safetensors",
+    113_412_768,
+    "a941acf68a76b365d67738d6c6dce4f0db3ea5224b7cff856d3f8f3753502d29",
+)
 
 
 def build_model(config: ModelConfig) -> Isomer:
@@ -42,8 +52,11 @@ def build_model(config: ModelConfig) -> Isomer:
     architecture = IsomerConfig(config.encoder, config.fusion, config.head_width)
     model = Isomer(architecture)
     if config.encoder_weights is not None:
+        path = config.encoder_weights
+        if path.as_posix() == _SWIN_TINY.repository and not path.exists():
+            path, _ = fetch_weights(_SWIN_TINY, folder_variable=None)
         for encoder in (model.backbone_x, model.backbone_y):
-            load_encoder(encoder, config.encoder_weights)
+            load_encoder(encoder, path)
     if config.init is not None:
         model = create_model(config.init).train()
         start = replace(model.config, hidden={})  # pruned weights stay pruned

@@ -36,7 +36,7 @@ class ModelConfig(_Section):
     encoder: EncoderName = "mobilenet_v2"  # see `isomer.model.config.IsomerConfig`, also for the next two
     fusion: FusionName = "isomer"
     head_width: Positive = 64
-    encoder_weights: Path | None = None  # file with ImageNet weights for both encoders
+    encoder_weights: Path | None = None  # file with ImageNet weights for both encoders, or the Hub's name of Swin-T
     # weights of the whole network: a checkpoint of the same architecture, or a model of the package
     init: str | None = None
     freeze: tuple[str, ...] = ()  # modules of the encoders that are not trained: `stem`, `*.depthwise`, `backbone_y`

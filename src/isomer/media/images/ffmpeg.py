@@ -25,11 +25,16 @@ _TILE_GRID = re.compile(r"^  Stream group .*Tile Grid: .*?, (\d+)x(\d+).*((?:\n 
 def decode_with_ffmpeg(data: bytes, max_pixels: int) -> NDArray[Any] | None:
     """Return gray [H, W], BGR or BGRA, uint8 or uint16, as OpenCV does; None for damaged, large or other images."""
     kind = detect_image(data[:64])
+    codec = "targa" if kind is None and may_be_targa(data) else kind
+    return decode_with_codec(data, codec, max_pixels) if codec in (*FFMPEG_FORMATS, "targa") else None
+
+
+def decode_with_codec(data: bytes, codec: str, max_pixels: int) -> NDArray[Any] | None:
+    """Return the same from one of FFmpeg's decoders, or for `heif` from those that the file names."""
     try:
-        if kind == "heif":
+        if codec == "heif":
             return _decode_heif(data, max_pixels)
-        codec = "targa" if kind is None and may_be_targa(data) else kind
-        return _to_array(_decode_picture(data, codec, max_pixels)) if codec in (*FFMPEG_FORMATS, "targa") else None
+        return _to_array(_decode_picture(data, codec, max_pixels))
     except (av.error.FFmpegError, StopIteration, ValueError):
         return None
 

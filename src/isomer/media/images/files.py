@@ -20,7 +20,13 @@ from isomer.errors import InputError
 from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_targa
 from isomer.media.images import png, tiff
 from isomer.media.images.color import SRGB, ColorSpace, Image16
-from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
+from isomer.media.images.ffmpeg import (
+    FFMPEG_FORMATS,
+    decode_highlights,
+    decode_with_codec,
+    decode_with_ffmpeg,
+    has_alpha_image,
+)
 from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
 from isomer.system.files import atomic_path, report_write_errors
@@ -68,12 +74,17 @@ def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_P
     """Read the alpha of an image whose upright shape is known, uint8 [H, W]; None if it is opaque."""
     head = read_bytes(path, HEAD_BYTES)
     if header := png.read_header(head):
-        if not header.color_type & _PNG_ALPHA and b"tRNS" not in head:
+        if not header.color_type & _PNG_ALPHA and b"tRNS" not in head and b"IDAT" in head:
             return None
     elif not _may_have_alpha(head):
         return None
     data = read_bytes(path)
-    stored = turn_upright(decode_unchanged(data, path, max_pixels), data)
+    stored = decode_unchanged(data, path, max_pixels)
+    if header and header.color_type == png.GRAY:
+        stored = _add_transparent_level(stored, data)
+    elif stored.shape[2:] != (4,) and (codec := _find_alpha_codec(data)):
+        stored = stored if (with_alpha := decode_with_codec(data, codec, max_pixels)) is None else with_alpha
+    stored = turn_upright(stored, data)
     if stored.shape != (*shape[:2], 4) or stored.dtype.kind != "u":
         return None
     alpha = np.ceil(stored[..., 3] / (np.iinfo(stored.dtype).max // 255)).astype(np.uint8)  # 0 only if it is hidden
@@ -270,9 +281,30 @@ def _may_have_alpha(head: bytes) -> bool:
     kind = detect_image(head)
     if kind == "dpx":
         return head[800:801] in (b"\x33", b"\x34")  # the descriptor is 51 or 52: RGBA or ABGR (SMPTE 268M)
+    if kind == "bmp":
+        return head[28:29] == b"\x20"  # bits per pixel
     if kind == "heif":
         return has_alpha_image(head)
     return kind in ("exr", "jpeg2000", "tiff") or head[8:12] == b"WEBP" or may_be_targa(head)
+
+
+def _add_transparent_level(levels: NDArray[Any], data: bytes) -> NDArray[Any]:
+    """Return the levels of a gray PNG as BGRA if it calls one of them transparent, which OpenCV ignores."""
+    try:
+        file = png.parse(data)
+    except ValueError:  # its end is damaged
+        return levels
+    if levels.ndim != 2 or b"tRNS" not in file.chunks:
+        return levels
+    white = np.iinfo(levels.dtype).max
+    transparent = int.from_bytes(file.chunks[b"tRNS"][:2], "big") * (white // (2**file.header.depth - 1))
+    return np.dstack([levels] * 3 + [np.where(levels == transparent, 0, white).astype(levels.dtype)])
+
+
+def _find_alpha_codec(data: bytes) -> str | None:
+    """Return FFmpeg's decoder for an image with alpha that OpenCV drops: that of gray TIFFs, and of some BMPs."""
+    kind = detect_image(data[:64])
+    return kind if kind == "bmp" or tiff.has_premultiplied_alpha(data) is not None else None
 
 
 def _may_be_turned(head: bytes) -> bool:

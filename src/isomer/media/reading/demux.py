@@ -27,8 +27,9 @@ _FORMATS = (
     "apng,asf,av1,avi,dhav,dv,flv,gif,h261,h263,h264,hevc,ivf,m4v,matroska,mjpeg,mov,mpeg,mpegts,mpegvideo,mxf,nut,obu,"
     "ogg,rm,vc1,wtv,yuv4mpegpipe"
 )
+_IMAGE_PIPES = "bmp_pipe,jpeg_pipe,pam_pipe,pgm_pipe,png_pipe,ppm_pipe,webp_pipe"  # images one after the other
 # Tags may be in any encoding. PyAV 19 accepts all, and has no such option.
-_ANY_TAGS: dict[str, Any] = {"metadata_errors": "replace"} if int(av.__version__.split(".")[0]) < 19 else {}
+ANY_TAGS: dict[str, Any] = {"metadata_errors": "replace"} if int(av.__version__.split(".")[0]) < 19 else {}
 
 _MAX_LIMIT = 2**31 - 1  # highest number of pixels that FFmpeg accepts as a limit
 
@@ -38,15 +39,15 @@ ENCRYPTED = "is encrypted; give a copy without protection"
 
 def open_container(path: Path, max_pixels: int) -> InputContainer:
     """Open a video file, a context manager. Decoders refuse frames with many more pixels than `max_pixels`."""
-    options = {"protocol_whitelist": "file", "format_whitelist": _FORMATS}
     pipe = find_pipe(path)
+    options = {"protocol_whitelist": "file", "format_whitelist": f"{_FORMATS},{_IMAGE_PIPES}" if pipe else _FORMATS}
     file: Any = pipe.open() if pipe else str(path.absolute())  # which is never read as a protocol ("concat:...")
     try:
         container: InputContainer = av.open(
-            file, container_options=options, options=decoder_options(max_pixels), **_ANY_TAGS
+            file, container_options=options, options=decoder_options(max_pixels), **ANY_TAGS
         )
     except (av.error.FFmpegError, OSError) as error:
-        if error.errno == errno.EINVAL:  # FFmpeg recognizes the file, but its format is not allowed
+        if error.errno == errno.EINVAL and not pipe:  # FFmpeg recognizes the file, but its format is not allowed
             raise InputError(
                 f"{path}: not a video, but an image, audio or the like; give a video or a folder of images"
             ) from error
@@ -70,6 +71,11 @@ def decoder_options(max_pixels: int) -> dict[str, str]:
 def has_flag(container: InputContainer, flag: FormatFlags) -> bool:
     """Whether the format of a file has one of FFmpeg's flags."""
     return bool(container.format.flags & cast(int, flag.value))
+
+
+def lacks_times(container: InputContainer) -> bool:
+    """Whether a format states no times of its frames, as raw H.264 and images in a pipe do not."""
+    return has_flag(container, FormatFlags.no_timestamps) or container.format.name.endswith(("_pipe", "mpjpeg"))
 
 
 def fraction(ratio: Any, otherwise: int = 0) -> Fraction:

@@ -20,6 +20,7 @@ _STANDARD_INPUT = (Path("-"), Path("/dev/stdin"))
 _STREAMING = re.compile(rb"(?s)\x1a\x45\xdf\xa3|nut/multimedia|YUV4MPEG2|FLV\x01|\x47.{187}\x47")
 """First bytes of the formats that can be read without seeking: Matroska, NUT, Y4M, FLV and MPEG-TS."""
 _HEAD_BYTES = 189  # that tell these formats
+_INDEX_BYTES = 4096  # in which an MP4 announces fragments
 _CHUNK_BYTES = 2**20
 
 _open_pipes: dict[Path, InputPipe] = {}
@@ -37,7 +38,7 @@ class InputPipe:
         is_streaming: Whether readers begin before the pipe has ended; they cannot seek then.
     """
 
-    def __init__(self, path: Path, pipe: BinaryIO, copy: BinaryIO, waits: bool) -> None:
+    def __init__(self, path: Path, pipe: BinaryIO, copy: BinaryIO, waits: bool, may_be_endless: bool) -> None:
         self._path, self._pipe, self._copy = path, pipe, copy
         self._size, self._has_ended = 0, False
         self._receiving, self._seeking = Lock(), Lock()  # two, so that waiting for the pipe stops no other reader
@@ -45,6 +46,8 @@ class InputPipe:
         if not self._size:
             raise InputError(f"{path}: the pipe is empty; check the program that writes to it")
         self.is_streaming = not waits and bool(_STREAMING.match(self.read(0, _HEAD_BYTES)))
+        if may_be_endless and not self.is_streaming:
+            self.is_streaming = self.read(4, 4) != b"ftyp" or self._has_fragments()
         if not self.is_streaming:
             self._receive(float("inf"))
 
@@ -58,6 +61,11 @@ class InputPipe:
         with self._seeking:
             self._copy.seek(position)
             return self._copy.read(count)
+
+    def _has_fragments(self) -> bool:
+        """Whether an MP4 comes in fragments; otherwise its index may be at its end."""
+        self._receive(_INDEX_BYTES)
+        return b"mvex" in self.read(0, _INDEX_BYTES)
 
     def _receive(self, size: float) -> None:
         while self._size < size and not self._has_ended:
@@ -93,12 +101,13 @@ class _Reader:
 
 
 @contextmanager
-def open_pipe(path: str | Path, waits: bool = False) -> Iterator[None]:
+def open_pipe(path: str | Path, waits: bool = False, may_be_endless: bool = False) -> Iterator[None]:
     """Let `open_frames` read a pipe within this context; do nothing for other paths.
 
     Args:
         path: `-` for standard input, or any path.
         waits: Whether to wait for the end of the pipe first, after which readers can seek.
+        may_be_endless: Whether to begin at once with all formats that allow it, also if they may be read worse so.
 
     Raises:
         InputError: The pipe is empty or a terminal.
@@ -115,7 +124,7 @@ def open_pipe(path: str | Path, waits: bool = False) -> Iterator[None]:
         tempfile.TemporaryDirectory(prefix="isomer-", ignore_cleanup_errors=True) as folder,
         Path(folder, "input").open("w+b") as copy,
     ):
-        _open_pipes[path] = InputPipe(path, pipe, copy, waits)
+        _open_pipes[path] = InputPipe(path, pipe, copy, waits, may_be_endless)
         try:
             yield
         finally:

@@ -11,6 +11,7 @@ from isomer.errors import InputError
 from isomer.media.detection import VIDEO_SUFFIXES, detect_image
 from isomer.media.frame import FrameSource
 from isomer.media.images.files import IMAGE_SUFFIXES, MAX_PIXELS, read_bytes
+from isomer.media.reading.avif import AVIFSource
 from isomer.media.reading.folder import DEFAULT_FPS, FolderSource
 from isomer.media.reading.pipe import find_pipe
 from isomer.media.reading.video import VideoSource
@@ -56,8 +57,8 @@ def open_frames(
             raise InputError(f"{path}: no such file or folder{suggest_file(path)}; check the path")
         if not path.is_file():
             raise InputError(f"{path}: neither a file nor a folder; give a video file")
-        if detect_image(read_bytes(path, 64)) == "animated webp":
-            return WebPSource(path, max_pixels, fps=rate)
+        if (kind := detect_image(read_bytes(path, 64))) in ("animated webp", "animated avif"):
+            return (WebPSource if kind == "animated webp" else AVIFSource)(path, max_pixels, fps=rate)
         return VideoSource(path, max_pixels, fps=rate, audio=audio, deep=deep)
     except OSError as error:
         raise InputError(f"{path}: cannot be read ({error.strerror}); check the path and its permissions") from error

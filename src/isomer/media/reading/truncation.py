@@ -17,6 +17,7 @@ from isomer.media.reading.demux import fraction, has_flag
 _MATROSKA = "matroska,webm"
 _WITH_LENGTH = frozenset({"avi", "ivf", "mov,mp4,m4a,3gp,3g2,mj2", "mxf", "rm", "wtv"})
 """Formats that state their duration. FFmpeg estimates that of the others, except Matroska, from the data."""
+_UNKNOWN_COUNTS = 2**30, 2**32 - 1  # numbers of frames that FFmpeg states in AVI and IVF if it writes them to a pipe
 _MIN_FRAME_BYTES = 188  # minimum size of a frame in formats whose clock may jump: one packet of MPEG-TS
 _SEGMENT = b"\x18\x53\x80\x67"  # identifier of the segment of a Matroska file
 _HEAD = 4096  # bytes in which the segment starts
@@ -38,6 +39,8 @@ def mean_rate(container: InputContainer, stream: VideoStream) -> Fraction:
 
 def stated_count(container: InputContainer, stream: VideoStream) -> int | None:
     """Return the number of frames that a file states or implies; None if it does neither."""
+    if stream.frames in _UNKNOWN_COUNTS:
+        return None
     counts = [stream.frames] if stream.frames > 0 else []  # includes frames that an edit list removes
     end = _stated_end(container, stream)
     if end is not None:
@@ -72,7 +75,7 @@ class TruncationCheck:
         if container.format.name == _MATROSKA:
             return _is_segment_truncated(Path(container.name))
         end = _stated_end(container, stream)
-        has_all_frames = 0 < stream.frames <= self.count
+        has_all_frames = 0 < stream.frames <= self.count or stream.frames in _UNKNOWN_COUNTS
         if end is None or container.format.name not in _WITH_LENGTH or has_all_frames:
             return False
         indices = self._ends if stream.duration is None else [stream.index]

@@ -16,7 +16,6 @@ import numpy as np
 from av import CodecContext, Packet, VideoCodecContext, VideoFrame, VideoStream
 from av.codec.context import ThreadType
 from av.container import InputContainer
-from av.format import Flags
 from av.stream import Stream
 
 from isomer.errors import InputError
@@ -30,7 +29,7 @@ from isomer.media.reading.demux import (
     ENCRYPTED,
     decoder_options,
     fraction,
-    has_flag,
+    lacks_times,
     open_container,
     select_video_stream,
     warn_unused_fps,
@@ -112,7 +111,7 @@ class VideoSource:
             self.pixel_aspect = 1 / aspect if self._geometry.is_transposed else aspect
             self.timecode = stream.metadata.get("timecode") or container.metadata.get("timecode")
             stated_fps = mean_rate(container, stream)
-            self.fps = fps if fps and has_flag(container, Flags.no_timestamps) else stated_fps
+            self.fps = fps if fps and lacks_times(container) else stated_fps
             warn_unused_fps(self.path, self.fps, fps)
             self._time_base = fraction(stream.time_base, 1) * stated_fps / self.fps
             timestamps = FrameTimestamps(self._time_base, self.fps)
@@ -289,7 +288,8 @@ def _from_entry(pictures: list[VideoFrame], entry: EntryPoint | None) -> list[Vi
 
 def _create_decoder(stream: VideoStream) -> VideoCodecContext:
     """Return the decoder of the stream, or another one if that ignores the alpha channel."""
-    name = _ALPHA_DECODERS.get(stream.codec_context.name) if stream.metadata.get("alpha_mode") == "1" else None
+    has_alpha = any(key.lower() == "alpha_mode" and tag == "1" for key, tag in stream.metadata.items())
+    name = _ALPHA_DECODERS.get(stream.codec_context.name) if has_alpha else None
     if name is None:
         return stream.codec_context
     decoder = CodecContext.create(name, "r")

@@ -8,17 +8,20 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from fractions import Fraction
 from pathlib import Path
+from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.errors import ArgumentError, suggestion
+from isomer.errors import ArgumentError, InputError, suggestion
+from isomer.media.detection import is_video
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
 from isomer.media.images.yuv import LUMA, Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
+from isomer.media.reading.folder import DEFAULT_FPS
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.foreground import Layer
 from isomer.media.writing.layers import AlphaLayer, fill
@@ -33,7 +36,18 @@ _MAX_LENGTH = 1000  # largest radius of a blur and side of a block, in pixels
 _BLOCK_FRACTION = 16  # the default side of a block is the frame's shorter side divided by this
 _BLUR_FRACTION = 25  # the default radius is the frame's shorter side divided by this
 _MIN_BLUR = 4  # radius in pixels that is enough to hide that the blur was computed on a smaller image
-_TOLERANCE = 1e-6  # seconds
+# Fraction of a frame by which a picture of a layer may be early, because the times of phones jitter. At the usual
+# ratios of two rates, such as 24 to 30, it keeps the frames' times far from those at which the picture changes.
+_TOLERANCE = 3 / 8
+
+
+class Canvas(NamedTuple):
+    """What the file of a layer needs to know of the video that it is a layer of."""
+
+    aspect: Fraction = Fraction(1)  # width of the video's pixels divided by their height
+    max_pixels: int = MAX_PIXELS  # of an image of the layer
+    fps: Fraction = DEFAULT_FPS  # of the video
+    folder_fps: Fraction = DEFAULT_FPS  # of a layer that is a folder of images
 
 
 class Background:
@@ -212,14 +226,15 @@ def _to_cutout_planes(rgb: NDArray[np.uint8], premultiplied: NDArray[np.uint8]) 
 class VideoBackground(Background):
     """A video, played at its own speed and repeated."""
 
-    def __init__(self, source: FrameSource, fit: str, aspect: Fraction) -> None:
+    def __init__(self, source: FrameSource, fit: str, canvas: Canvas) -> None:
         self.path = source.path
-        self._arguments = source, fit, aspect
+        self._arguments = source, fit, canvas
         self._fit = fit
-        self._aspect = aspect / pixel_aspect(source)
+        self._aspect = canvas.aspect / pixel_aspect(source)
+        self._tolerance = _TOLERANCE / float(max(source.fps, canvas.fps))  # in seconds
         self._images = _repeat(source)
         self._end = 0.0  # time at which the present image ends, in seconds
-        self._image = ImageBackground(np.zeros((1, 1, 3), np.uint8), fit, aspect)
+        self._image = ImageBackground(np.zeros((1, 1, 3), np.uint8), fit, canvas.aspect)
 
     def __copy__(self) -> VideoBackground:
         """Return the same video at its start, which plays on its own."""
@@ -239,7 +254,7 @@ class VideoBackground(Background):
 
     def _advance(self, time: float) -> ImageBackground:
         next_image = None
-        while time + _TOLERANCE >= self._end:
+        while time + self._tolerance >= self._end:
             next_image, self._end = next(self._images)
         if next_image is not None:
             self._image = ImageBackground(next_image, self._fit, self._aspect)
@@ -263,16 +278,13 @@ def _premultiply(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> N
     )
 
 
-def open_background(
-    background: str | Path, fit: str, aspect: Fraction = Fraction(1), max_pixels: int = MAX_PIXELS
-) -> Background:
+def open_background(background: str | Path, fit: str, canvas: Canvas = Canvas()) -> Background:
     """Open a background; see `isomer.options.VideoOptions`.
 
     Args:
         background: Name of a built-in background, or path of an image, a video or a folder of images.
         fit: How images are fitted to the frame; see `fit_image`.
-        aspect: Width of the frame's pixels divided by their height.
-        max_pixels: Maximum number of pixels per image.
+        canvas: The video in front of it.
     """
     if re.fullmatch(BUILT_IN_BACKGROUNDS, str(background)):
         return _parse_built_in(str(background))
@@ -281,22 +293,31 @@ def open_background(
         remedy = "use a color such as red or #ff8800, blur or a file"
         hint = suggest_file(path) or suggestion(str(background), [*COLORS, *_EFFECTS])
         raise ArgumentError("background", background, f"no such color or file{hint}; {remedy}")
-    return _open_file(path, fit, aspect, max_pixels)
+    return _open_file(path, fit, canvas)
 
 
-def open_behind(behind: str | Path, aspect: Fraction, max_pixels: int) -> ImageBackground | VideoBackground:
+def open_behind(behind: str | Path, canvas: Canvas) -> ImageBackground | VideoBackground:
     """Open what lies behind the object. It is never cropped, because it is usually text."""
     path = refuse_address(behind)
     if behind == "" or not path.exists():
         raise ArgumentError("behind", behind, f"no such file{suggest_file(path)}; use an image or a video with alpha")
-    return _open_file(path, "contain", aspect, max_pixels)
+    return _open_file(path, "contain", canvas)
 
 
-def _open_file(path: Path, fit: str, aspect: Fraction, max_pixels: int) -> ImageBackground | VideoBackground:
+def _open_file(path: Path, fit: str, canvas: Canvas) -> ImageBackground | VideoBackground:
+    aspect, max_pixels, *_ = canvas
+    if path.is_dir():
+        return VideoBackground(open_frames(path, max_pixels, fps=canvas.folder_fps), fit, canvas)
     if path.is_file() and is_still_image(path):
         image = read_image(path, max_pixels)
         return ImageBackground(_premultiply(image, read_alpha(path, image.shape, max_pixels)), fit, aspect, path)
-    return VideoBackground(open_frames(path, max_pixels), fit, aspect)
+    try:
+        return VideoBackground(open_frames(path, max_pixels), fit, canvas)
+    except InputError as error:
+        if not path.is_file() or is_video(path):
+            raise
+        remedy = "save it as PNG, JPEG, WebP or TIFF, or give a video"
+        raise InputError(f"{path}: not an image or a video that can be read; {remedy}") from error
 
 
 def _parse_built_in(text: str) -> Background:

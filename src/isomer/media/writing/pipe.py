@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import shutil
 import stat
+import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -43,6 +45,8 @@ def report_output_errors(path: Path) -> Iterator[None]:
     except OSError as error:
         if isinstance(error, BrokenPipeError):
             raise
+        if sys.platform == "win32" and error.errno == errno.EINVAL and is_output_pipe(path):  # as Windows says it
+            raise BrokenPipeError(errno.EPIPE, error.strerror) from error
         with report_write_errors(path):
             raise
 

@@ -21,9 +21,11 @@ from isomer.media.images.color import ColorSpace, from_sdr
 from isomer.media.images.decoded import YUVImage
 from isomer.media.images.yuv import Planes
 from isomer.media.labels import LabelMap, extend_labels
+from isomer.media.reading.folder import DEFAULT_FPS
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.background import (
     Background,
+    Canvas,
     ImageBackground,
     OriginalBackground,
     VideoBackground,
@@ -34,8 +36,9 @@ from isomer.media.writing.cover import render_cover
 from isomer.media.writing.foreground import Layer, cut_out, place_over
 from isomer.media.writing.layers import AlphaLayer, blend, draw_outline, stack
 from isomer.media.writing.overlay import draw_object_overlay, draw_overlay, draw_planes, tint_mask, tint_objects
-from isomer.options import MaskAdjustments, VideoOptions
+from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.colors import Outline, parse_outline
+from isomer.options.option_group import is_given
 
 
 @dataclass(frozen=True)
@@ -60,15 +63,16 @@ class RenderOptions(MaskAdjustments):
         Raises:
             InputError: The background, or the file behind the object, cannot be read.
         """
-        aspect, max_pixels = pixel_aspect(source), options.max_pixels
-        keeps_surroundings = options.behind is not None and options.background == VideoOptions.background
+        fps = source.fps if source else DEFAULT_FPS
+        canvas = Canvas(pixel_aspect(source), options.max_pixels, fps, parse_fps(str(options.fps or fps)))
+        keeps_surroundings = options.behind is not None and not is_given(options.background)
         background = "original" if keeps_surroundings else options.background
         return cls(
             **options.as_dict(MaskAdjustments),
-            background=open_background(background, options.fit, aspect, max_pixels),
+            background=open_background(background, options.fit, canvas),
             premultiplied=options.premultiplied,
             invert=options.invert,
-            behind=None if options.behind is None else open_behind(options.behind, aspect, max_pixels),
+            behind=None if options.behind is None else open_behind(options.behind, canvas),
             outline=None if options.outline is None else parse_outline(options.outline),
         )
 

@@ -144,7 +144,7 @@ class VideoWriter(FrameWriter):
         if is_output_pipe(self.path) and suffix in _STREAMING_OPTIONS:
             self._pipe = OutputPipe(self.path, resources)
             options |= _STREAMING_OPTIONS[suffix] | {"flush_packets": "1"}
-        self._file: Any = self._pipe or str(self._transaction.file(self.path))
+        self._file: Any = self._pipe or str(self._transaction.file(self.path).absolute())  # a colon is no protocol
         self._container = av.open(self._file, "w", _MUXERS.get(suffix, suffix[1:]), container_options=options)
         resources.callback(self._close_after_error)
         if suffix == ".mov" and (timecode := get_timecode(self._source)):

@@ -8,7 +8,10 @@ windows, even if one window covers the map.
 
 from __future__ import annotations
 
+import re
 from collections import OrderedDict
+from collections.abc import Mapping
+from functools import reduce
 from typing import ClassVar
 
 import torch
@@ -22,6 +25,21 @@ _WINDOW = 7
 _SHIFT = _WINDOW // 2
 _AREA = _WINDOW * _WINDOW
 _MASKED = -100.0  # practically -inf after the softmax, but without nan in float16
+_HUB_NAMES = {
+    "swin.embeddings.patch_embeddings.projection.": "patch_embed.proj.",
+    "swin.embeddings.norm.": "patch_embed.norm.",
+    "swin.encoder.": "",
+    "swin.layernorm.": "norm.",
+    "classifier.": "head.",
+    ".layernorm_before.": ".norm1.",
+    ".layernorm_after.": ".norm2.",
+    ".attention.self.query.": ".attn.qkv.",
+    ".attention.self.": ".attn.",
+    ".attention.output.dense.": ".attn.proj.",
+    ".intermediate.dense.": ".mlp.fc1.",
+    ".output.dense.": ".mlp.fc2.",
+}
+"""Parts of the tensors' names in `transformers`, with those of the authors; they are replaced in this order."""
 
 
 def _to_windows(x: Tensor) -> Tensor:
@@ -190,6 +208,17 @@ class SwinTiny(Encoder):
             if stage.downsample is not None:
                 x = stage.downsample(x)
         return maps[0], maps[1], maps[2], maps[3]
+
+    def imagenet_state(self, state: Mapping[str, Tensor]) -> dict[str, Tensor]:
+        """See `Encoder`; it also takes the names of `transformers`, which keeps queries, keys and values apart."""
+        renamed = {}
+        for name, tensor in state.items():
+            if ".self.query." in name:
+                parts = (name.replace("query", part) for part in ("query", "key", "value"))
+                tensor = torch.cat([state[part] for part in parts if part in state])
+            if not re.search(r"\.self\.(key|value)\.", name):
+                renamed[reduce(lambda text, pair: text.replace(*pair), _HUB_NAMES.items(), name)] = tensor
+        return super().imagenet_state(renamed)
 
 
 def _initialize(module: nn.Module) -> None:

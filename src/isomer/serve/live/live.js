@@ -1,8 +1,14 @@
-// Draws the newest frame of `isomer live`. While that does not run the page is empty, and it goes on with the next run.
+// Draws the newest frame of `isomer live`. While that does not run there is no picture, and it goes on with the next run.
 
 const RETRY_MS = 500;
+const STARTING = "Starting: the networks are being loaded.";
 const canvas = document.getElementById("canvas");
 const context = canvas.getContext("2d");
+
+/** Say why there is no picture, except in OBS, whose viewers would read it. */
+function report(text) {
+  document.getElementById("status").textContent = window.obsstudio ? "" : text;
+}
 
 /** Wait for another frame than the one that is shown, draw it, and return the index of what is shown then. */
 async function drawNext(shown) {
@@ -20,14 +26,17 @@ async function follow() {
   for (let shown = ""; ; ) {
     try {
       shown = await drawNext(shown);
+      report(shown ? "" : STARTING);
       document.title = "Isomer live";
     } catch {
       shown = "";
       context.clearRect(0, 0, canvas.width, canvas.height);
       document.title = "Isomer live (not running)";
+      report("The source has ended. This page goes on when you run isomer live again.");
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 }
 
+report(STARTING);
 follow();

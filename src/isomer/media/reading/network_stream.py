@@ -1,0 +1,107 @@
+"""A stream or a file at a URL as a source of frames, read by FFmpeg (PyAV). No name or message has its credentials."""
+
+from __future__ import annotations
+
+import logging
+import os
+import time
+from collections.abc import Generator, Iterator
+from contextlib import suppress
+from itertools import chain, count
+from pathlib import Path
+from threading import Event
+
+import av
+from av import VideoFrame
+
+from isomer.errors import InputError
+from isomer.media.frame import Frame
+from isomer.media.images.color import RGBConverter
+from isomer.media.reading.demux import ANY_TAGS, decoder_options, fraction, lacks_times, select_video_stream
+from isomer.media.reading.geometry import Cropping, FrameGeometry
+from isomer.media.reading.pacing import Timing
+from isomer.media.reading.timestamps import FrameTimestamps
+from isomer.media.reading.truncation import mean_rate
+from isomer.system.addresses import describe_address
+
+_TIMEOUT = 10.0  # seconds after which a silent stream counts as dropped
+_RETRY_SECONDS = 0.5  # between two attempts to reconnect
+_RECONNECT_SECONDS = 30.0  # after which a stream that has dropped counts as ended
+
+_log = logging.getLogger(__name__)
+
+
+class NetworkStream:
+    """A `FrameSource` that is read once, and opened again if it drops; then its times begin at 0 again.
+
+    Args:
+        url: Its address.
+        max_pixels: Largest number of pixels of a frame.
+        stopped: Ends the attempts to reconnect.
+
+    Attributes:
+        timing: How its frames relate to the clock.
+
+    Raises:
+        InputError: It cannot be opened, or its frames are too large.
+    """
+
+    count: int | None = None
+
+    def __init__(self, url: str, max_pixels: int, stopped: Event) -> None:
+        self._url, self._name, self._max_pixels, self._stopped = url, describe_address(url), max_pixels, stopped
+        name = self._name.replace("/...", "").replace("/", "_")
+        self.path = Path(name.replace(":", "_") if os.name == "nt" else name)
+        self._pictures = self._connect()
+        if (first := next(self._pictures, None)) is None:
+            raise InputError(f"{self._name}: cannot be opened; check the address, the password and the network")
+        self._first, (picture, _) = first, first
+        if picture.width * picture.height > max_pixels:
+            raise InputError(f"{self._name}: has frames of more than {max_pixels} pixels; choose a smaller stream")
+        self._to_rgb, self._geometry = RGBConverter(picture.width, picture.height), FrameGeometry(picture, Cropping())
+        self.size = self._geometry.size  # later frames are scaled to it, because outputs keep their size
+
+    def __iter__(self) -> Iterator[Frame]:
+        indices = count()
+        first: tuple[VideoFrame, float] | None = self._first
+        try:
+            while first:
+                for picture, seconds in chain([first], self._pictures):
+                    index = next(indices)
+                    yield Frame(index, self._geometry.apply(self._to_rgb(picture)), seconds, f"{index:05d}")
+                first = None if self._has_end else self._reconnect()
+        finally:
+            self._pictures.close()
+
+    def _connect(self) -> Generator[tuple[VideoFrame, float], None, None]:
+        """Yield the pictures of one connection with their times; errors end it, because their messages have the URL."""
+        settings = {"rtsp_flags": "prefer_tcp"} if self._url.lower().startswith("rtsp") else {}  # UDP loses packets
+        options = decoder_options(self._max_pixels)
+        with (
+            suppress(av.error.FFmpegError, OSError, IndexError),
+            av.open(self._url, options=options, container_options=settings, timeout=_TIMEOUT, **ANY_TAGS) as container,
+        ):
+            stream, is_playlist = select_video_stream(container, self.path), container.format.name in ("hls", "dash")
+            self.fps = mean_rate(container, stream)
+            self._has_end = bool(container.duration) or ((container.size or 0) > 0 and not is_playlist)
+            self.timing = Timing.UNTIMED if lacks_times(container) else Timing.REAL_TIME
+            if self._has_end or is_playlist:  # which begins some segments before its end, so that it never runs dry
+                self.timing = Timing.RECORDED
+            timestamps = FrameTimestamps(fraction(stream.time_base, 1), self.fps)
+            for packet in container.demux(stream):
+                with suppress(av.error.InvalidDataError):  # a lost packet costs some frames, not the connection
+                    for picture in stream.codec_context.decode(packet):
+                        yield picture, timestamps.read(picture)[0]
+
+    def _reconnect(self) -> tuple[VideoFrame, float] | None:
+        """Return the first picture of a new connection, or None if there is none in time."""
+        _log.info("%s: has dropped; reconnecting", self._name)
+        end = time.monotonic() + _RECONNECT_SECONDS
+        while not self._stopped.wait(_RETRY_SECONDS):
+            self._pictures = self._connect()
+            if first := next(self._pictures, None):
+                return first
+            if time.monotonic() > end:
+                _log.warning("%s: no frames for %.0f s; it has ended", self._name, _RECONNECT_SECONDS)
+                break
+        return None
