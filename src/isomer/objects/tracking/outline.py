@@ -31,6 +31,8 @@ _MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at leas
 _MAX_TAKEN = 0.7  # fraction of one that other objects may have
 _MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
 _BOX_MARGIN = 0.12  # by which the map may widen a box, as a fraction of the square root of its area
+_MAX_VOTE = 3  # logit up to which one mask counts in a mean, so that it cannot outweigh all others
+_MAP_WEIGHT = 1.0  # logit that a map adds to that mean
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
 
 
@@ -102,8 +104,20 @@ def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:
         mask = whole.candidate.mask
         return whole.score + iou(mask, region) + _SUPPORT_WEIGHT * coverage(shown, mask)
 
-    wholes = proposals.rank(candidates) + proposals.rank(proposals.redraw_best(candidates))
-    return max(wholes, key=rate).candidate.logits
+    redrawn = proposals.redraw_best(candidates)
+    best = max(proposals.rank(candidates) + proposals.rank(redrawn), key=rate).candidate
+    return _merge_alike(best, candidates + redrawn, shown)
+
+
+def _merge_alike(best: Candidate, candidates: Sequence[Candidate], shown: Mask) -> Logits:
+    """Return the logits on which the masks of one thing agree; where they do not, a map decides.
+
+    They differ in a foot or a strip of the floor, and which of them scores best is a matter of chance.
+    """
+    alike = [other.logits for other in candidates if iou(other.mask, best.mask) >= RULES.same_mask] or [best.logits]
+    votes = np.mean(np.clip(alike, -_MAX_VOTE, _MAX_VOTE), 0) + _MAP_WEIGHT * shown
+    is_certain = np.min(np.abs(alike), 0) >= _MAX_VOTE
+    return np.asarray(np.where(is_certain, CERTAIN / _MAX_VOTE * votes, votes), np.float32)
 
 
 def outline_box(close_up: CloseUp, box: Box, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> Logits:
