@@ -30,7 +30,7 @@ _MIN_CONTRAST = 40  # between the mean colors of a shape and of what it covers, 
 def draw_cutout(rng: np.random.Generator, photographs: Sequence[Path]) -> Cutout:
     """Return one shape before a drawn background or one of some photographs."""
     if rng.random() < 0.3:
-        image = np.asarray(cv2.resize(read_image(photographs[rng.integers(len(photographs))]), (_WIDTH, _HEIGHT)))
+        image = np.asarray(cv2.resize(read_image(photographs[int(rng.integers(len(photographs)))]), (_WIDTH, _HEIGHT)))
     else:
         image = _draw_surface(rng, plain=0.3, grainy=0.5)
     mask = _draw_outline(rng)
