@@ -25,7 +25,7 @@ def check_gpu() -> CheckResult:
     if "cuda" in list_onnx_devices():
         return _check_cuda()
     if find_spec("torch") is None:
-        remedy = "try --device coreml" if sys.platform == "darwin" else f"for an NVIDIA GPU, run: {INSTALL_FOR_CUDA}"
+        remedy = "try the device coreml" if sys.platform == "darwin" else f"for an NVIDIA GPU, run: {INSTALL_FOR_CUDA}"
         return CheckResult("gpu", CheckState.absent, f"there is a GPU driver, but nothing uses it; {remedy}")
     import torch
 

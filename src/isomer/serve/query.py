@@ -14,7 +14,7 @@ from isomer.errors import suggestion
 from isomer.media.labels import MAX_ID
 from isomer.media.writing.background import BUILT_IN_BACKGROUNDS
 from isomer.options import VideoOptions
-from isomer.options.option_group import Option, get_options
+from isomer.options.option_group import Option, get_options, is_given
 from isomer.serve.jobs import UPLOADED
 
 _MAX_TEXT = 40  # maximum number of characters of an outline
@@ -24,21 +24,27 @@ def read_options(names: Sequence[str], defaults: VideoOptions) -> Callable[..., 
     """Return a dependency that reads some options from the query; by default they are those of the server."""
     options = get_options(VideoOptions)
 
-    def read(**values: Any) -> dict[str, Any]:
-        return values
+    def read(request: Request, **values: Any) -> dict[str, Any]:
+        # The schema takes only plain defaults, but the options' own tell that a value was not given.
+        return {name: values[name] if name in request.query_params else getattr(defaults, name) for name in values}
 
     read.__signature__ = inspect.Signature(  # type: ignore[attr-defined]
-        [
+        [inspect.Parameter("request", inspect.Parameter.KEYWORD_ONLY, annotation=Request)]
+        + [
             inspect.Parameter(
                 name,
                 inspect.Parameter.KEYWORD_ONLY,
-                default=getattr(defaults, name),
+                default=_to_plain(getattr(defaults, name), options[name]),
                 annotation=_parameter_type(name, options[name]),
             )
             for name in names
         ]
     )
     return read
+
+
+def _to_plain(default: object, option: Option) -> object:
+    return default if is_given(default) else option.kind(default)
 
 
 def refuse_unknown_parameters(request: Request) -> None:
