@@ -3,6 +3,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
+from isomer.objects.geometry import box_around
 from isomer.objects.tracking.close_up import Candidate
 from isomer.objects.tracking.outline import outline_objects
 
@@ -23,3 +24,17 @@ class Undecided:
 def test_the_map_decides_where_masks_of_one_thing_disagree(shown):
     (logits,) = outline_objects(Undecided(), shown, shown, shown.sum())
     np.testing.assert_array_equal(logits > 0, shown)
+
+
+class RaggedInBox:
+    """A close-up in which a box alone gives a body with a hole, and points on it the whole body."""
+
+    def decode(self, add=(), remove=(), box=None):
+        logits = np.where(BODY, 8, -8).astype(np.float32)
+        logits[20:26, 40:46] = -1 if len(add) < 2 else 8
+        return [Candidate(logits, 0.9)] * 4
+
+
+def test_the_outline_in_a_detectors_box_has_no_hole_that_points_close():
+    (logits,) = outline_objects(RaggedInBox(), BODY, BODY, BODY.sum(), [[box_around(BODY)]])
+    np.testing.assert_array_equal(logits > 0, BODY)

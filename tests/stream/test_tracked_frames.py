@@ -11,7 +11,9 @@ from isomer import Segmenter
 from isomer.batch import BatchOptions
 from isomer.batch.shards import Shard
 from isomer.masks import iou
+from isomer.objects.tracking.close_up import CloseUp
 from isomer.objects.tracking.named import Search
+from isomer.objects.tracking.tracks import KeyFrameTracker
 from isomer.options import VideoOptions
 from isomer.options.output_settings import resume_options
 from isomer.stream.loop import MapTask
@@ -313,3 +315,53 @@ def test_a_point_chooses_the_one_object_of_the_first_shot_even_after_a_long_abse
     assert min(iou(masks[n], truths[n] == 2) for n in (0, 3, 100, 109)) > 0.85
     assert not any(mask[truth == 1].any() for mask, truth in zip(masks, truths, strict=True))
     assert backend.calls == 1
+
+
+def test_an_arm_that_reaches_back_in_is_found_by_its_last_sighting(color_sam):
+    attend = color_sam.attend
+
+    def need_a_recent_memory_for_a_part(features, references, *recent):
+        found = attend(features, references, *recent)
+        return found._replace(coarse=found.coarse & (bool(recent) or found.coarse.mean() > 0.06))
+
+    def walk(n):
+        return (100 + 8 * n, 50) if n < 40 else (290, 50) if n < 52 else None
+
+    images, truths = render([MovingBox(RED, (80, 100), walk)], 70)
+    with patch.object(color_sam, "attend", need_a_recent_memory_for_a_part):
+        frames = list(create_segmenter(key_interval=6)(images))
+    assert worst(frames[42:49], truths[42:49], 1) > 0.8
+
+
+@pytest.mark.parametrize(("smoothing", "is_steady"), [(1, True), (0, False)])
+def test_a_part_is_there_before_sam_has_made_up_its_mind(color_sam, smoothing, is_steady):
+    find, advance = CloseUp.find, KeyFrameTracker.advance
+    targets = []
+
+    def note_target(self, tracks, source, target, *args, **options):
+        targets.append(target)
+        advance(self, tracks, source, target, *args, **options)
+
+    def doubt_the_legs_for_a_while(self, *memories, **options):
+        proposal = find(self, *memories, **options)
+        if 66 <= targets[-1] <= 78:
+            proposal.logits[120:] = np.minimum(proposal.logits[120:], -2.5)
+        return proposal
+
+    images, truths = render([MovingBox(RED, (70, 110), lambda n: (40 + n, 50))], 110)
+    with (
+        patch.object(KeyFrameTracker, "advance", note_target),
+        patch.object(CloseUp, "find", doubt_the_legs_for_a_while),
+    ):
+        frames = list(create_segmenter(key_interval=6, smoothing=smoothing)(images))
+    assert (worst(frames, truths, 1) > 0.9) == is_steady
+
+
+def test_who_leaves_after_fast_motion_gets_key_frames_although_that_has_used_up_the_time(color_sam):
+    def jump(n):
+        return (20 + 97 * n % 200, 20 + 53 * n % 80) if n < 96 else (100 + n % 2, 50) if n < 130 else None
+
+    images, truths = render([MovingBox(RED, (70, 80), jump)], 150)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = list(create_segmenter()(images))
+    assert worst(frames[120:], truths[120:], 1) > 0.9

@@ -9,7 +9,7 @@ from isomer.flow.correspondence import IntermediateFrame
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.interpolation import interpolate_object
 from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Probability
+from isomer.masks import Probability, label_regions, remove_regions
 from isomer.stream import map_memory
 from isomer.stream.detail import DetailRefiner
 from isomer.stream.interpolated_frames import measure_doubt
@@ -17,6 +17,7 @@ from isomer.system.timing import timed
 
 _MIN_WEIGHT = 0.75  # of detail anywhere in a frame, below which it would change hardly any pixel of the mask
 _NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two maps that get detail too
+_SPECK, _SPECK_SHARE = 24, 0.01  # area of a speck, at most: in pixels, and as a fraction of that of all objects
 
 
 class TrackedDetail:
@@ -45,6 +46,7 @@ class TrackedDetail:
         rough, links = interpolate_object(before, after, between), (between.to_before, between.to_after)
         if not self._refiner.is_on or measure_doubt(before, after, between) <= map_memory.RULES.max_outline_doubt:
             return rough
+        rough = _remove_specks(rough)
         disagreement = cv2.absdiff(carry_map(before, links[0].flow), carry_map(after, links[1].flow))
         doubt = np.asarray(1 - cv2.blur(np.maximum(links[0].confidence, links[1].confidence), (5, 5)), np.float32)
         weight = 2 * cv2.blur(cv2.dilate(disagreement, _NEAR), _NEAR.shape) * resize_map(doubt, *rough.shape)
@@ -53,3 +55,10 @@ class TrackedDetail:
         with timed("detail"):
             detailed = self._refiner(between.frame.decoded, rough, links, [(before, links[0]), (after, links[1])])
         return np.asarray(rough + np.minimum(weight, 1) * (resize_map(detailed, *rough.shape) - rough), np.float32)
+
+
+def _remove_specks(probability: Probability) -> Probability:
+    """Return a map without the dots that a failing flow scatters around an object."""
+    _, labels = label_regions(probability)
+    areas = np.bincount(labels[labels > 0], minlength=1)
+    return remove_regions(probability, (areas > 0) & (areas < min(_SPECK, _SPECK_SHARE * areas.sum())))

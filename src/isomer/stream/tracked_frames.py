@@ -62,14 +62,20 @@ def track_frames(
         propose: Estimates the objects of a frame, given the frame before or the same one.
         sam: The network that draws them.
         detail: Makes the maps of all frames from its masks in key frames.
-        preset: Size of its close-ups, largest distance of its key frames, smoothing and memories.
+        preset: Size of its close-ups, density of its key frames, smoothing and memories.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
         first_position: Position of the first frame in the video.
         search: What the detector adds to the proposer's votes.
     """
     identities = Identities() if has_objects else None
     create_tracker = partial(
-        KeyFrameTracker, sam, side=preset.tracking, smoothing=preset.smoothing, memories=preset.memories
+        KeyFrameTracker,
+        sam,
+        side=preset.tracking,
+        smoothing=preset.smoothing,
+        memories=preset.memories,
+        max_gap=preset.max_gap,
+        is_generous=search.is_generous,
     )
     tracking, earlier = None, None
     for position, prepared in enumerate(frames, first_position):
@@ -208,8 +214,11 @@ class _ShotTracking:
         """Yield the frames before the second key frame, and forget them."""
         self._update(is_end)
         start, end = self._keys[:2]
-        pairs = zip(self._groups, self._budgets, strict=True)
-        yield from self._draw([g.tracker.add_key_frames(g.tracks, start, end, budget.spend) for g, budget in pairs])
+        for group in self._groups:
+            if start == 0:
+                group.tracker.settle(group.tracks, self._keys)
+            group.tracker.settle(group.tracks, self._keys[1:])
+        yield from self._draw([budget.add_key_frames(start, end) for budget in self._budgets])
         self._frames.forget_before(end - 1)  # its detail needs the frame before
         for group in self._groups:
             group.forget_before(end)

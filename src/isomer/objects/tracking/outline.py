@@ -69,6 +69,7 @@ def outline_objects(
         logits = outline_box(close_up, _widen(box, free))
         if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
             continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
+        logits = _redraw(close_up, logits, shown)
         if coverage(free, (logits > 0) & ~taken) > TRACKING.box_support and coverage(taken, logits > 0) < _MAX_TAKEN:
             objects.append(np.max([logits, *(outline_box(close_up, item) for item in ridden)], 0))
             free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
@@ -92,6 +93,15 @@ def _widen(box: Box, free: Mask) -> Box:
     inside = draw_box(box, free.shape)
     is_near = distance_to(inside) < _BOX_MARGIN * np.count_nonzero(inside) ** 0.5
     return box_around(inside | touched_regions(free & is_near, free & inside))
+
+
+def _redraw(close_up: CloseUp, logits: Logits, shown: Mask) -> Logits:
+    """Return the logits of a box's object with the help of points on it: from the box alone it may be full of holes."""
+    if not (mask := logits > 0).any():
+        return logits
+    first, box, points = Candidate(logits, 1), box_around(mask), spread_points(mask, 8, np.clip(logits, 0, 4))
+    others = close_up.decode(points[:3], box=box) + close_up.decode(points, box=box) + close_up.decode(points)
+    return _merge_alike(first, [first, *others], shown)
 
 
 def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:

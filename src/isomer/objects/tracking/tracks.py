@@ -22,6 +22,7 @@ from isomer.networks.sam2 import SIDE, SIDE_STEP, Memory, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp, place_window
+from isomer.objects.tracking.hindsight import Hindsight
 from isomer.system.prefetch import check_stop
 
 Fill = Callable[[Probability, Probability, IntermediateFrame], Probability]
@@ -61,11 +62,15 @@ class Track:
         return {position: self.logits[position] > 0 for position in positions if position in self.logits}
 
     def recall(self, source: int, target: int, count: int) -> list[Memory]:
-        """Return so many memories by which it is found in a key frame: where it comes from, then the nearest ones."""
+        """Return so many memories by which it is found in a key frame: where it comes from, then the nearest ones.
+
+        If it has left, these are of its last sightings: an arm that reaches back in is nothing like its first outline.
+        """
         others = sorted(
             self.memories.keys() - {source, target}, key=lambda position: (abs(position - target), position)
         )
-        return [self.memories[position] for position in (source, *others)[:count] if position in self.memories]
+        nearest = [source, *others] if source in self.logits else others
+        return [self.memories[position] for position in nearest[:count] if position in self.memories]
 
     def remove(self, position: int) -> None:
         """Take it out of a key frame."""
@@ -84,15 +89,25 @@ class KeyFrameTracker:
         sam: The network.
         frames: The frames.
         side: Side in pixels of the close-ups that the network reads.
-        smoothing: Weight of an object's last logits in its next ones, where the picture is the same.
+        smoothing: Weight of an object's logits in the key frames before and after, where the picture is the same.
         memories: Number of key frames, beside that of its first outline, by which an object is found in the next.
+        max_gap: Disagreement of two key frames that the flow may bridge, as a multiple of that in `TRACKING`.
+        is_generous: Whether a missed part is worse than a wrong one, as it is for hiding.
     """
 
     def __init__(
-        self, sam: Sam2, frames: FrameWindow, side: int = SIDE, smoothing: float = 1.0, memories: int = 1
+        self,
+        sam: Sam2,
+        frames: FrameWindow,
+        side: int = SIDE,
+        smoothing: float = 1.0,
+        memories: int = 1,
+        max_gap: float = 1.0,
+        is_generous: bool = False,
     ) -> None:
-        self.frames, self._sam, self._side, self._memories = frames, sam, side, memories
+        self.frames, self._sam, self._side, self._memories, self._max_gap = frames, sam, side, memories, max_gap
         self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
+        self._hindsight = Hindsight(frames, self._inertia, only_adds=is_generous)
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp] = OrderedDict()
 
     def close_up(self, position: int, around: Mask, *, is_finer: bool = False) -> CloseUp:
@@ -120,7 +135,14 @@ class KeyFrameTracker:
         return Track(self.close_up(position, around).memorize(logits), {position: logits})
 
     def advance(
-        self, tracks: Sequence[Track], source: int, target: int, around: Mask | None = None, *, is_known: bool = False
+        self,
+        tracks: Sequence[Track],
+        source: int,
+        target: int,
+        around: Mask | None = None,
+        *,
+        is_known: bool = False,
+        beyond: int | None = None,
     ) -> None:
         """Find objects in a frame.
 
@@ -130,6 +152,7 @@ class KeyFrameTracker:
             target: Position of the frame.
             around: Where they may be, beside where they were and where the flow takes them.
             is_known: Whether other objects have reached the frame, whose close-up may serve again.
+            beyond: Position of a key frame on the other side that they have reached too, if there is one.
         """
         check_stop()
         if not tracks or is_blank(self.frames.frame(target).decoded):
@@ -137,13 +160,11 @@ class KeyFrameTracker:
         (flow, confidence, _), nothing = self.frames.link(target, source), np.zeros(self.frames.map_shape(target), bool)
         carried = {track: carry_map(track.logits[source], flow) for track in tracks if source in track.logits}
         expected = [carried[track] > 0 if track in carried else nothing for track in tracks]
+        count = self._memories if beyond is None else max(self._memories, 2)
 
         def find(close_up: CloseUp) -> list[Proposal | None]:
             pairs = zip(tracks, expected, strict=True)
-            return [
-                close_up.find([t.reference], *t.recall(source, target, self._memories), expected=mask)
-                for t, mask in pairs
-            ]
+            return [close_up.find([t.reference], *t.recall(source, target, count), expected=mask) for t, mask in pairs]
 
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
@@ -156,9 +177,19 @@ class KeyFrameTracker:
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
             if proposal and (proposal.logits > 0).any():
+                logits = proposal.logits
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
-                    proposal = proposal._replace(logits=proposal.logits + inertia * carried[track].clip(*LAST_LOGITS))
-                track.logits[target], track.memories[target] = proposal.logits, close_up.memorize(proposal)
+                    logits = logits + inertia * carried[track].clip(*LAST_LOGITS)
+                if beyond is not None:
+                    logits = self._hindsight.revise(track.logits | {target: logits}, [target, beyond])
+                track.logits[target] = logits
+                track.memories[target] = close_up.memorize(proposal._replace(logits=logits))
+
+    def settle(self, tracks: Sequence[Track], keys: Sequence[int]) -> None:
+        """Revise the objects in the first of some key frames with the others; call it once for a key frame."""
+        for track in tracks:
+            if keys[0] in track.logits:
+                track.logits[keys[0]] = self._hindsight.revise(track.logits, keys)
 
     def continues(self, track: Track, source: int, target: int) -> bool:
         """Whether an object is in two key frames, and in the second one where it was or where the flow takes it."""
@@ -198,7 +229,7 @@ class KeyFrameTracker:
                 return stops
             middle = (start + end) // 2
             ahead = carry_map(self.unite(tracks, end), self.frames.link(middle, end).flow) > 0.5
-            self.advance(tracks, start, middle, ahead)
+            self.advance(tracks, start, middle, ahead, beyond=end)
             self._remove_strays(tracks, start, middle, end)
             stops.insert(stops.index(end), middle)
 
@@ -222,8 +253,9 @@ class KeyFrameTracker:
             yield read_key(start)
             if abs(end - start) > 1:
                 first, last = sorted((start, end))
-                for between in self.frames.match(first, last).between[:: 1 if start < end else -1]:
-                    yield fill(read_key(first), read_key(last), between)
+                between = self.frames.match(first, last).between
+                for index in range(len(between))[:: 1 if start < end else -1]:
+                    yield fill(read_key(first), read_key(last), between[index])
 
     def _remove_strays(self, tracks: Sequence[Track], start: int, middle: int, end: int) -> None:
         """Keep who comes or goes only on their way: before they enter, SAM 2 may find something that is like them."""
@@ -261,9 +293,8 @@ class KeyFrameTracker:
         confidence = np.minimum(middle.to_before.confidence, middle.to_after.confidence)
         confidence = np.asarray(cv2.erode(confidence, _NEAR), np.float32)
         gap = (one ^ other) & (resize_map(confidence, *one.shape) < 0.5)
-        return max(
-            measure_thickness(gap) / TRACKING.max_gap_thickness, coverage(gap, one | other) / TRACKING.max_gap_area
-        )
+        thickness, area = measure_thickness(gap), coverage(gap, one | other)
+        return max(thickness / TRACKING.max_gap_thickness, area / TRACKING.max_gap_area) / self._max_gap
 
 
 def to_map(logits: Logits) -> Probability:
