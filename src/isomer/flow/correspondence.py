@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
@@ -64,18 +63,60 @@ class IntermediateFrame(NamedTuple):
     to_after: Correspondence
 
 
+class IntermediateFrames:
+    """The frames between two key frames, in order. Their flow is interpolated when it is read, which saves memory.
+
+    Args:
+        frames: The frames.
+        grays: Their gray images, with those of the key frames at both ends.
+        links: Correspondences to both key frames, by the index in `grays`, of the frames at which a step ends.
+    """
+
+    def __init__(
+        self, frames: Sequence[Frame], grays: list[NDArray[np.uint8]], links: Mapping[int, Sequence[Correspondence]]
+    ) -> None:
+        self._frames, self._grays, self._links = dict(enumerate(frames)), grays, links
+        self._last: dict[int, IntermediateFrame] = {}  # several objects read a frame in turn
+
+    def __len__(self) -> int:
+        return len(self._grays) - 2
+
+    def __getitem__(self, index: int) -> IntermediateFrame:
+        if not 0 <= index < len(self):
+            raise IndexError(index)
+        if index not in self._last:
+            position = (index + 1) / (len(self) + 1)
+            self._last = {index: IntermediateFrame(self._frames[index], position, *self._link(index + 1))}
+        return self._last[index]
+
+    def take(self, index: int) -> IntermediateFrame:
+        """Return a frame for the last time, so that its image can leave the memory."""
+        item, self._last = self[index], {}
+        del self._frames[index]
+        return item
+
+    def _link(self, number: int) -> Sequence[Correspondence]:
+        if number in self._links:
+            return self._links[number]
+        start, stop = max(n for n in self._links if n < number), min(n for n in self._links if n > number)
+        weight, pairs = (number - start) / (stop - start), zip(self._links[start], self._links[stop], strict=True)
+        flows = (np.asarray(cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0), np.float32) for a, b in pairs)
+        ends = zip(flows, (self._grays[0], self._grays[-1]), strict=True)
+        return [_add_confidence(flow, self._grays[number], end) for flow, end in ends]
+
+
 class KeyFrameInterval(NamedTuple):
     """The interval between two key frames of a shot.
 
     Attributes:
         forward: Correspondence from the first key frame to the second.
         backward: Correspondence from the second key frame to the first.
-        between: Intermediate frames in order, once: each leaves the memory when it is taken.
+        between: The intermediate frames.
     """
 
     forward: Correspondence
     backward: Correspondence
-    between: Iterator[IntermediateFrame]
+    between: IntermediateFrames
 
 
 class KeyFrameMatcher:
@@ -107,8 +148,8 @@ class KeyFrameMatcher:
         to_itself = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
         to_before = [to_itself, *accumulate(steps, _join)]
         to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), to_itself]
-        links = deque(zip((0, *stops), to_before, to_after, strict=True))
-        return KeyFrameInterval(to_after[0], to_before[-1], _fill_steps(deque(frames), grays, links))
+        links = dict(zip((0, *stops), zip(to_before, to_after, strict=True), strict=True))
+        return KeyFrameInterval(to_after[0], to_before[-1], IntermediateFrames(frames, grays, links))
 
     def _link_steps(self, grays: list[NDArray[np.uint8]]) -> Iterator[tuple[int, Correspondence]]:
         """Yield the last frame of each step, as a number, and its link to the first; long steps lose fast objects."""
@@ -127,21 +168,6 @@ class KeyFrameMatcher:
     def link(self, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
         """Return the correspondence from one `gray` image to another one of the same size."""
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
-
-
-def _fill_steps(
-    frames: deque[Frame], grays: list[NDArray[np.uint8]], links: deque[tuple[int, Correspondence, Correspondence]]
-) -> Iterator[IntermediateFrame]:
-    """Yield the frames of an interval. `links` has those at the ends of steps; the flow of others is interpolated."""
-    for number in range(1, len(grays) - 1):
-        if number == links[1][0]:
-            links.popleft()
-        (start, *first), (stop, *last) = links[0], links[1]
-        if weight := (number - start) / (stop - start):
-            flows = (cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in zip(first, last, strict=True))
-            ends = zip(flows, (grays[0], grays[-1]), strict=True)
-            first = [_add_confidence(np.asarray(flow, np.float32), grays[number], end) for flow, end in ends]
-        yield IntermediateFrame(frames.popleft(), number / (len(grays) - 1), *first)
 
 
 def extend(link: Correspondence | None, step: Correspondence) -> Correspondence:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import OrderedDict
-from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
+from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
 from isomer.media import Frame
 from isomer.media.images.resize import network_size
 
@@ -17,30 +16,16 @@ MAP_SIZE = 512
 """Maps of a shot have about as many pixels as a square of this side; its images have up to four times as many."""
 
 
-class Match(NamedTuple):
-    """The flow between two frames, and from those between to both.
-
-    Attributes:
-        forward: Correspondence from the earlier frame to the later one.
-        backward: Correspondence from the later frame to the earlier one.
-        between: The frames between them, in order.
-    """
-
-    forward: Correspondence
-    backward: Correspondence
-    between: list[IntermediateFrame]
-
-
 class FrameWindow(ABC):
     """Frames of one shot by their positions in the video.
 
     Args:
-        cached_frames: Number of frames whose flow is kept, about 3 MB each.
+        cached_frames: Number of frames whose flow is kept, up to 3 MB each.
     """
 
     def __init__(self, cached_frames: int) -> None:
         self._cached_frames = cached_frames
-        self._matches: OrderedDict[tuple[int, int], Match] = OrderedDict()
+        self._matches: OrderedDict[tuple[int, int], KeyFrameInterval] = OrderedDict()
 
     @abstractmethod
     def frame(self, position: int) -> Frame:
@@ -57,15 +42,14 @@ class FrameWindow(ABC):
         width, height = self.frame(position).size
         return min((height, width), network_size(width, height, MAP_SIZE, 1)[::-1])
 
-    def match(self, start: int, end: int) -> Match:
+    def match(self, start: int, end: int) -> KeyFrameInterval:
         """Return the flow between a frame and a later one."""
         if (match := self._matches.pop((start, end), None)) is None:
             first, *between, last = map(self.frame, range(start, end + 1))
             matcher = KeyFrameMatcher(MAP_SIZE)
             matcher([], first, starts_shot=True)
-            interval = matcher(between, last, starts_shot=False)
-            assert interval is not None
-            match = Match(interval.forward, interval.backward, list(interval.between))
+            match = matcher(between, last, starts_shot=False)
+            assert match is not None
         self._matches[start, end] = match
         while sum(last - first for first, last in self._matches) > self._cached_frames:
             self._matches.popitem(last=False)

@@ -89,6 +89,8 @@ class Sam2:
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         """Return features in which `decode` finds the object of references and of recent frames, nearest first."""
+        if len(references) == 1 and not any(recent):
+            references = [*references] * 2  # the result is the same, and one network less is compiled
         memories = [*references, *filter(None, recent)]
         inputs: dict[str, NDArray[Any]] = {
             "coarse": features.coarse.astype(np.float32),

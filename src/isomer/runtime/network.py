@@ -149,8 +149,7 @@ def _load_in_openvino(
     else:
         settings["INFERENCE_PRECISION_HINT"] = "f16" if is_half else "f32"
     lock = Lock()  # a request runs one inference at a time
-    is_slow_to_compile = is_int8 or device != "cpu"
-    cache_folder = get_network_folder(path, ("openvino",)) if is_slow_to_compile and isinstance(path, Path) else None
+    cache_folder = get_network_folder(path, ("openvino",)) if isinstance(path, Path) else None
 
     @lru_cache(maxsize=4)
     def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:

@@ -58,9 +58,9 @@ def interpolate_frames(
             known = [(before[index].detailed, interval.backward)] if interval and not key_frame.is_anchor else []
             after.append(_KeyMap(rough, _refine(refiner, frame, rough, neighbors, *known)))
         pairs = _pair_maps(before, after, interval.backward) if interval and key_frame.distance > 1 else []
-        for _ in range(key_frame.distance - 1):
+        for number in range(key_frame.distance - 1):
             assert interval is not None
-            between = next(interval.between)
+            between = interval.between.take(number)
             between = between._replace(frame=fetch(between.frame))
             yield _to_frame_maps(between.frame, [_fill(refiner, between, *pair) for pair in pairs], starts_shot=False)
             del between
