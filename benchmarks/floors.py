@@ -38,15 +38,15 @@ QUALITIES = {
 
 FLOORS = {
     "default": {
-        "whole": {"J": 94.8, "flawed": 23, "pops": 3.6},
+        "whole": {"J": 94.8, "flawed": 18, "pops": 2.7},
         "everyday": {"J": 93.7},
         "davis-dev": {"J&F": 89.0},
         "alpha": {"edge": 9.7, "flicker": 10.7},
     },
     "best": {
-        "whole": {"J": 94.8, "flawed": 23, "pops": 3.6},
+        "whole": {"J": 94.8, "flawed": 13, "pops": 2.0},
         "everyday": {"J": 95.1},
-        "davis-dev": {"J&F": 90.1},
+        "davis-dev": {"J&F": 90.5},
         "alpha": {"edge": 8.9, "flicker": 9.5},
     },
     "fast": {
