@@ -5,6 +5,7 @@ from __future__ import annotations
 import glob
 import json
 import os
+import re
 import warnings
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -55,9 +56,7 @@ def find_videos(inputs: Sequence[str | Path], output: str | Path) -> list[Video]
             named.append(entry)
         else:
             found |= {video: video.relative_to(entry) for video in videos}
-    if named:
-        parent = os.path.commonpath([video.parent for video in named])
-        found = {video: video.relative_to(parent) for video in named} | found
+    found = _shorten_paths(named) | found
 
     videos_at: dict[Path, Path] = {}
     for path, relative in found.items():
@@ -68,6 +67,23 @@ def find_videos(inputs: Sequence[str | Path], output: str | Path) -> list[Video]
             )
         videos_at[target] = path
     return [Video(path, target) for target, path in videos_at.items()]
+
+
+def _shorten_paths(videos: Sequence[Path]) -> dict[Path, Path]:
+    """Return the paths of videos below their common folder.
+
+    Drives of Windows have no common folder. If there are several, each gets a folder with its letter or its name.
+    """
+    folders: dict[Path, Path] = {}  # root of a drive -> common folder of its videos
+    for video in videos:
+        root = (video, *video.parents)[-1]
+        folder = folders.get(root, video.parent)
+        folders[root] = next(parent for parent in (folder, *folder.parents) if video.parent.is_relative_to(parent))
+    paths = {}
+    for video in videos:
+        drive = re.findall(r"\w[^\\:]*", video.drive) if len(folders) > 1 else []
+        paths[video] = Path(*drive, *video.relative_to(folders[(video, *video.parents)[-1]]).parts)
+    return paths
 
 
 def _entries(inputs: Sequence[str | Path]) -> list[Path]:
