@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 import shutil
 import sys
 from collections.abc import Iterable
@@ -74,11 +75,31 @@ def how_to_install(extra: str = "") -> str:
     """Return the command that installs an extra, or by default Isomer itself; it works in any folder."""
     pip = shutil.which("pip")
     is_active = pip is not None and Path(pip).parent == Path(sys.executable).parent
-    program = "" if is_active else f"{sys.executable} -m "
+    program = "" if is_active else f"{format_command(sys.executable, '-m')} "
     # The newest OpenCV has no wheel for older Macs.
     command = "pip install --prefer-binary" if sys.platform == "darwin" else "pip install"
     package = f"{_find_folder() or 'isomer-vos'}{f'[{extra}]' if extra else ''}"
-    return f'run: {program}{command} "{package}"'
+    return f"run: {program}{command} {_quote(package)}"
+
+
+def format_command(*words: object) -> str:
+    """Return a command, or a part of one, that can be pasted into a shell; on Windows into PowerShell and cmd."""
+    is_windows = sys.platform == "win32"
+    plain = r"[\w\\/:.=+-]+" if is_windows else r"[\w/:.=+,@%-]+"
+    line = " ".join(word if re.fullmatch(plain, word) else _quote(word) for word in map(str, words))
+    if is_windows and line.startswith(("'", '"')):
+        # PowerShell takes a program in quotes for a text unless `&` comes first, which cmd refuses.
+        return f"& {line}" if line.startswith("'") else f"cmd /c call {line}"
+    return line
+
+
+def _quote(word: str) -> str:
+    """Put a word in double quotes, which all shells understand, or in single ones if it would be expanded in those."""
+    if sys.platform != "win32":
+        return shlex.quote(word) if re.search(r'[$`"\\!]', word) else f'"{word}"'
+    if re.search('[$`"\u201c-\u201e]|%.+%', word):  # no spelling suits both shells, and PowerShell is the default
+        return "'" + re.sub("['\u2018-\u201b]", r"\g<0>\g<0>", word) + "'"  # it reads typographic quotes too
+    return '"' + re.sub(r"\\+$", r"\g<0>\g<0>", word) + '"'  # a single backslash would escape the quote
 
 
 def _find_folder() -> Path | None:

@@ -124,7 +124,7 @@ def test_image_argument_gets_a_hint_to_use_background(folder: Path, capsys: pyte
     for words in (["clip.mp4", "my beach.jpg"], ["my beach.jpg", "clip.mp4"]):
         with pytest.raises(SystemExit, match="2"):
             main(words)
-        assert "to put it behind the object: --background 'my beach.jpg'" in capsys.readouterr().err
+        assert 'to put it behind the object: --background "my beach.jpg"' in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(

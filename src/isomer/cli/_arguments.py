@@ -6,14 +6,13 @@ import argparse
 import json
 import logging
 import re
-import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, TypeVar
 
-from isomer.errors import InputError, printable
+from isomer.errors import InputError, format_command, printable
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.options.option_group import Option, OptionGroup, get_options
 from isomer.serve.options import Limits
@@ -280,7 +279,7 @@ def print_result(arguments: argparse.Namespace, text: str, **summary: object) ->
 def print_next_step(arguments: argparse.Namespace, text: str, *command: object) -> None:
     """Print what a user may do next, on standard error because programs read the last line of standard output."""
     if not getattr(arguments, "json", False):
-        line = f"{text}: {shlex.join(map(str, command))}" if command else text
+        line = f"{text}: {format_command(*command)}" if command else text
         logging.getLogger("isomer").info(line)
 
 

@@ -9,7 +9,6 @@ import io
 import logging
 import os
 import re
-import shlex
 import signal
 import sys
 import warnings
@@ -25,7 +24,16 @@ import isomer.cli
 from isomer.cli._arguments import find_option_with_value, help_group, option_flag, spell_options
 from isomer.cli._parser import CommandListFormatter, CommandParser, HelpFormatter, Parser
 from isomer.cli._signals import TerminationHandler
-from isomer.errors import ArgumentError, ArgumentWarning, InputError, brief, printable, require, suggestion
+from isomer.errors import (
+    ArgumentError,
+    ArgumentWarning,
+    InputError,
+    brief,
+    format_command,
+    printable,
+    require,
+    suggestion,
+)
 from isomer.system.addresses import hide_credentials
 from isomer.system.files import suggest_file
 from isomer.system.process_settings import let_idle_threads_sleep, return_large_blocks
@@ -260,10 +268,10 @@ def _explain_unknown(name: str, unknown: Sequence[str], arguments: argparse.Name
     if name != "segment":
         return f"{word}: one argument too many"
     if image := next((path for path in map(Path, [arguments.input, *unknown]) if _is_image(path)), None):
-        return f"{image}: is an image; to put it behind the object: --background {shlex.quote(str(image))}"
+        return f"{image}: is an image; to put it behind the object: {format_command('--background', image)}"
     if all(Path(name).exists() for name in unknown):
         return f"{word}: one video at a time; for several, isomer batch VIDEO ... -o FOLDER"
-    return f"{word}: one argument too many; to name the output: -o {word}"
+    return f"{word}: one argument too many; to name the output: {format_command('-o', word)}"
 
 
 def _is_image(path: Path) -> bool:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import argparse
 import logging
-import shlex
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -24,7 +23,7 @@ from isomer.cli._arguments import (
     print_result,
 )
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
-from isomer.errors import InputError
+from isomer.errors import InputError, format_command
 from isomer.options import VideoOptions
 
 PIPES = ("input", "out")
@@ -91,7 +90,7 @@ def _mention_project(video: Path) -> None:
     is_of_another_video = stated.exists() and stated.resolve() != video.resolve()
     if (count := len(project.corrections)) and not is_of_another_video:
         text = f"{path}: has {count} correction{'s' * (count != 1)}, which this run does not use"
-        logging.getLogger("isomer").warning("%s; for the corrected masks: isomer %s", text, shlex.quote(str(path)))
+        logging.getLogger("isomer").warning("%s; for the corrected masks: %s", text, format_command("isomer", path))
 
 
 def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:

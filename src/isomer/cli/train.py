@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import argparse
 import os
-import shlex
 
 from isomer.cli._arguments import TRAINING, add_config_arguments, print_next_step
 
@@ -43,5 +42,5 @@ def run(arguments: argparse.Namespace) -> int:
         return 130
     best = config.output / "best.safetensors"
     weights = best if config.validation is not None and best.exists() else config.output / "last.safetensors"
-    print_next_step(arguments, f"wrote {weights}: isomer segment --model {shlex.quote(str(weights))} clip.mp4")
+    print_next_step(arguments, f"wrote {weights}", "isomer", "segment", "--model", weights, "clip.mp4")
     return 0

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import shlex
 import sys
 from fractions import Fraction
 from pathlib import Path
 
-from isomer.errors import InputError
+from isomer.errors import InputError, format_command
 from isomer.media.detection import VIDEO_SUFFIXES, detect_image
 from isomer.media.frame import FrameSource
 from isomer.media.images.files import IMAGE_SUFFIXES, MAX_PIXELS, read_bytes
@@ -68,5 +67,5 @@ def _check_folder(folder: Path) -> None:
     """Refuse a folder with more videos than images, which may be covers."""
     suffixes = [file.suffix.lower() for file in folder.iterdir()]
     if sum(suffix in VIDEO_SUFFIXES for suffix in suffixes) > sum(suffix in IMAGE_SUFFIXES for suffix in suffixes):
-        batch = f"isomer batch {shlex.quote(str(folder))} -o FOLDER"
+        batch = format_command("isomer", "batch", folder, "-o", "FOLDER")
         raise InputError(f"{folder}: contains videos, not images; give one of them, or use {batch}")
