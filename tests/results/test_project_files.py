@@ -14,7 +14,6 @@ import av
 import numpy as np
 import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
-from like_windows import refuse_like_windows
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -136,8 +135,8 @@ def test_a_reader_does_not_replace_the_masks_of_a_later_correction(
     assert count_stored_corrections(project) == 2
 
 
-def test_masks_of_edited_corrections_are_stored_on_windows(project: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    refuse_like_windows(monkeypatch)
+def test_masks_of_edited_corrections_are_stored(project: Path) -> None:
+    """Windows does not replace the zip while it is open for reading."""
     edit(project, corrections=[CLICK.to_dict()])
     find_video(project)
     assert count_stored_corrections(project) == 1

@@ -1,11 +1,11 @@
 from __future__ import annotations
 
+import sys
 import zipfile
 from pathlib import Path
 
 import numpy as np
 import pytest
-from like_windows import refuse_like_windows
 
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
@@ -58,8 +58,8 @@ def test_frames_are_readable_while_later_ones_are_written(tmp_path: Path) -> Non
     assert np.array_equal(reader.main_maps[0], draw(1)[0])
 
 
+@pytest.mark.skipif(sys.platform != "win32", reason="other systems replace open files")
 def test_a_writer_on_windows_waits_for_a_reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    refuse_like_windows(monkeypatch)
     results = create(tmp_path)
     with (tmp_path / "results.json").open() as reader:
         monkeypatch.setattr("isomer.system.files.time.sleep", lambda _: reader.close())

@@ -1,18 +1,22 @@
 from __future__ import annotations
 
+import errno
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
-from like_windows import refuse_like_windows
 
 from isomer.errors import InputError
 from isomer.system import files
 from isomer.system.files import FileTransaction, atomic_path, remove_partial_files
 
 LONG = "x" * 251 + ".mp4"
+
+windows_only = pytest.mark.skipif(sys.platform != "win32", reason="other systems replace open and read-only files")
 
 
 def read_tree(folder: Path) -> dict[str, str | None]:
@@ -53,6 +57,11 @@ def with_and_without_links(request: pytest.FixtureRequest, monkeypatch: pytest.M
 
 
 @pytest.fixture
+def no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(files, "_PAUSES", (0,))
+
+
+@pytest.fixture
 def existing_files(tmp_path: Path) -> Path:
     (tmp_path / "masks").mkdir()
     for name in ("a.mp4", "masks/0.png", "masks/7.png", "masks/notes.txt"):
@@ -90,20 +99,60 @@ def test_conflict_changes_no_files(existing_files: Path) -> None:
     assert read_tree(existing_files) == {**before, "masks/9.png": None, "masks/9.png/in the way": None}
 
 
-@pytest.mark.usefixtures("with_and_without_links")
-def test_an_output_that_is_open_on_windows_changes_no_files(
-    existing_files: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def write() -> None:
-        with FileTransaction() as transaction:
-            for name in ("masks/0.png", "a.mp4"):
-                transaction.file(existing_files / name).write_text("new")
+def overwrite(folder: Path) -> None:
+    with FileTransaction() as transaction:
+        for name in ("masks/0.png", "a.mp4"):
+            transaction.file(folder / name).write_text("new")
 
-    refuse_like_windows(monkeypatch)
-    monkeypatch.setattr(files, "_PAUSES", (0,))
+
+@windows_only
+@pytest.mark.usefixtures("with_and_without_links", "no_pauses")
+def test_an_open_output_changes_no_files(existing_files: Path) -> None:
+    before = read_tree(existing_files)
     with (existing_files / "a.mp4").open(), pytest.raises(InputError, match=r"a\.mp4: .* close the programs that"):
-        write()
-    assert [(existing_files / name).read_text() for name in ("masks/0.png", "a.mp4")] == ["old", "old"]
+        overwrite(existing_files)
+    assert read_tree(existing_files) == before
+
+
+@windows_only
+def test_a_read_only_output_changes_no_files(existing_files: Path) -> None:
+    before = read_tree(existing_files)
+    (existing_files / "a.mp4").chmod(0o444)
+    with pytest.raises(InputError, match=r"a\.mp4: cannot be written \(it is read-only\)"):
+        overwrite(existing_files)
+    assert read_tree(existing_files) == before
+
+
+@windows_only
+def test_an_output_is_replaced_when_its_reader_ends(existing_files: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    before = read_tree(existing_files)
+    with (existing_files / "a.mp4").open() as reader:
+        monkeypatch.setattr(files.time, "sleep", lambda _: reader.close())
+        overwrite(existing_files)
+    assert read_tree(existing_files) == {**before, "masks/0.png": "new", "a.mp4": "new"}
+
+
+@pytest.mark.usefixtures("no_pauses")
+def test_a_failed_clean_up_hides_no_error_and_is_completed_by_the_next_run(tmp_path: Path) -> None:
+    def refuse(*_: object, **__: object) -> None:
+        raise PermissionError(errno.EACCES, "Permission denied")
+
+    def fail(obstacles: ExitStack) -> None:
+        with atomic_path(tmp_path / "a.mp4") as partial_path:
+            if sys.platform == "win32":
+                obstacles.enter_context(partial_path.open())
+            else:
+                obstacles.enter_context(pytest.MonkeyPatch.context()).setattr(Path, "unlink", refuse)
+            raise KeyError
+
+    with ExitStack() as obstacles:
+        with pytest.raises(KeyError):
+            fail(obstacles)
+        remove_partial_files(tmp_path / "a.mp4")
+        assert len(list(tmp_path.glob(".*.mp4"))) == 1
+    with atomic_path(tmp_path / "a.mp4") as partial_path:
+        partial_path.write_text("new")
+    assert read_tree(tmp_path) == {"a.mp4": "new"}
 
 
 def test_error_changes_no_files(existing_files: Path) -> None:
@@ -156,50 +205,68 @@ def test_broken_link_instead_of_a_folder_is_refused(tmp_path: Path) -> None:
     assert [path.name for path in tmp_path.iterdir()] == ["masks"]
 
 
-@pytest.mark.parametrize("name", ["clip.mp4", LONG])
-def test_partial_files_of_a_killed_process_are_removed(tmp_path: Path, name: str) -> None:
-    (tmp_path / "masks").mkdir()
-    transaction = FileTransaction()  # not closed, as if the process was killed
-    partial_files = [
-        transaction.file(tmp_path / name),
-        transaction.folder(tmp_path / "masks"),
-        transaction.folder(tmp_path / "new"),
-    ]
-    other_partial_files = [transaction.file(tmp_path / f"{name[:-5]}y.mp4"), transaction.folder(tmp_path / "masks2")]
-    for path in (name, "masks", "new"):
-        remove_partial_files(tmp_path / path)
-    assert not any(path.exists() for path in partial_files)
-    assert all(path.exists() for path in other_partial_files)
-
-
 WAITING_SCRIPT = """
-import os, sys
+import sys
 from pathlib import Path
-from isomer.system.files import FileTransaction
+from isomer.system.files import FileTransaction, atomic_path
 
-stage = FileTransaction()
-stage.file(Path("clip.mp4"))
-stage.folder(Path("masks"))
+transaction = FileTransaction()
+with atomic_path(transaction.file(Path(sys.argv[1]))):  # some libraries replace the file that they get
+    pass
+for name in "masks", "new":
+    (transaction.folder(Path(name)) / "0.png").touch()
 print("there", flush=True)
 sys.stdin.read()
 """
 
 
-def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path) -> None:
-    if files.os.name == "nt":  # also under the stand-in
-        pytest.skip("locks would keep the file from being written")
-    command = [sys.executable, "-c", WAITING_SCRIPT]
-    with subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+@contextmanager
+def start_writer(folder: Path, name: str = "clip.mp4") -> Iterator[None]:
+    """Let another process write a file, the existing folder `masks` and the folder `new`; kill it at the end."""
+    (folder / "masks").mkdir()
+    command = [sys.executable, "-c", WAITING_SCRIPT, name]
+    with subprocess.Popen(command, cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout is not None
-        process.stdout.readline()
-        partial_paths = sorted(tmp_path.iterdir())
-        assert len(partial_paths) == 2
-        for is_alive in (True, False):
-            with FileTransaction() as transaction:
-                transaction.file(tmp_path / "clip.mp4")
-                transaction.folder(tmp_path / "masks")
-                transaction.file(tmp_path / "clip2.mp4")
-            assert [path.exists() for path in partial_paths] == [is_alive] * 2
-            process.kill()
-            process.wait()
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["clip.mp4", "clip2.mp4", "masks"]
+        assert process.stdout.readline().strip() == b"there"
+        yield
+        process.kill()
+
+
+def write_again(folder: Path) -> None:
+    with FileTransaction() as transaction:
+        transaction.file(folder / "clip.mp4")
+        transaction.folder(folder / "masks")
+        transaction.folder(folder / "new")
+
+
+@pytest.mark.parametrize("name", ["clip.mp4", LONG], ids=["short", "long"])
+def test_partial_files_of_a_killed_process_are_removed(tmp_path: Path, name: str) -> None:
+    with start_writer(tmp_path, name):
+        pass
+    other_name = f"{name[:-5]}y.mp4"
+    with FileTransaction() as transaction:
+        transaction.file(tmp_path / other_name)
+        transaction.folder(tmp_path / "masks2")
+        for path in (name, "masks", "new"):
+            remove_partial_files(tmp_path / path)
+    assert read_tree(tmp_path) == {other_name: "", "masks": None, "masks2": None}
+
+
+def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path) -> None:
+    with start_writer(tmp_path):
+        partial_paths = set(tmp_path.rglob("*"))
+        write_again(tmp_path)
+        assert set(tmp_path.rglob("*")) == {*partial_paths, tmp_path / "clip.mp4", tmp_path / "new"}
+    write_again(tmp_path)
+    assert read_tree(tmp_path) == {"clip.mp4": "", "masks": None, "new": None}
+
+
+def test_partial_files_stay_on_a_file_system_without_locks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(_: int) -> None:
+        raise OSError(errno.ENOLCK, "No locks available")
+
+    monkeypatch.setattr(files, "_lock", refuse)
+    with atomic_path(tmp_path / "clip.mp4") as partial_path:
+        partial_path.write_text("first")
+        write_again(tmp_path)
+    assert read_tree(tmp_path) == {"clip.mp4": "first", "masks": None, "new": None}

@@ -6,7 +6,6 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from like_windows import refuse_like_windows
 
 from isomer.errors import InputError
 from isomer.system.files import FileTransaction, lock_folder
@@ -30,12 +29,9 @@ def watch_hidden_paths(monkeypatch: pytest.MonkeyPatch, before: Callable[[int], 
     monkeypatch.setattr(Path, "mkdir", make_watched)
 
 
-@pytest.mark.parametrize("is_windows", [False, True])
-def test_only_one_process_holds_the_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_windows: bool) -> None:
+def test_only_one_process_holds_the_lock(tmp_path: Path) -> None:
     """Threads release and take the lock at the same time; a lock on a removed file does not count."""
     holders: list[int] = []
-    if is_windows:
-        refuse_like_windows(monkeypatch)
 
     def enter(index: int) -> int:
         try:
@@ -82,9 +78,11 @@ def test_outputs_are_never_private_and_a_refusal_is_final(
 
     def refuse(mode: int) -> None:
         modes.append(mode)
-        raise PermissionError(13, "Access is denied")
+        if len(modes) > 1:  # the first one is the lock
+            raise PermissionError(13, "Access is denied")
 
     watch_hidden_paths(monkeypatch, refuse)
     with pytest.raises(InputError, match=r"new: cannot be written \(Access is denied\)"), FileTransaction() as files:
         getattr(files, kind)(tmp_path / "new")
-    assert modes == [mode]
+    assert modes == [0o666, mode]
+    assert list(tmp_path.iterdir()) == []

@@ -60,7 +60,7 @@ def open_old_project(path: Path, project: Project, frames: Iterable[Frame], prog
         archive = zipfile.ZipFile(zip_path)
     except (OSError, zipfile.BadZipFile) as error:
         raise InputError(f"{zip_path}: cannot be read ({reason(error)}); create the project again") from error
-    with archive, TemporaryDirectory(prefix="isomer-") as scratch:
+    with archive, TemporaryDirectory(prefix="isomer-", ignore_cleanup_errors=True) as scratch:
         check_sizes(archive)
         checksum = zlib.crc32(str([project.sample, *(entry.CRC for entry in archive.infolist())]).encode())
         cache_folder, name = path.with_suffix(".cache"), f"{checksum:08x}-{threshold}"

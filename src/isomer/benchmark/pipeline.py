@@ -180,7 +180,7 @@ class _Run:
     def _write(self, count: int) -> int:
         frames = SampledFrames(open_frames(self._video, deep=self._format.needs_image16), end=count - 1)
         options = VideoOptions(**self._options)
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
             output = self._format, Path(folder) / f"clip{self._format.suffix}"
             return write_outputs(frames, segment_frames(frames, options, self._stream), [output], options)
 
@@ -196,7 +196,7 @@ class _Run:
 
     def time_pipeline(self) -> None:
         """Run the pipeline on the whole video, as the command does."""
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
             summary = segment_video(self._video, folder, formats=[self._format_name], **self._options)
         self.result.path.append(summary.seconds / summary.frames)
         self.result.peak_memory = _peak_memory()

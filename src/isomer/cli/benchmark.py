@@ -60,7 +60,7 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.plot:
         require("the plot", "plots", "matplotlib")
     confirm_overwrite(arguments, arguments.plot, arguments.json if isinstance(arguments.json, Path) else None)
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         video = arguments.video or _rendered(Path(folder), benchmark_options.frames)
         measurements = benchmark(
             configurations, video, benchmark_options.repeats, benchmark_options.rounds, arguments.format

@@ -25,6 +25,7 @@ from isomer.serve.log import log_event
 from isomer.serve.options import Limits
 from isomer.serve.outputs import OutputCache
 from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.system.files import discard
 
 _ATTEMPTS = 2  # after which a job that crashes the server is lost
 
@@ -154,7 +155,7 @@ class JobQueue:
                 yield path
                 await self._check(job, tasks.check_background, path)
             except BaseException:
-                path.unlink(missing_ok=True)
+                discard(path)
                 raise
             await asyncio.to_thread(self.store.measure, job)
 

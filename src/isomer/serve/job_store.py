@@ -18,7 +18,7 @@ from isomer.serve.jobs import ID, OUTPUTS, PROJECT_FILES, RANGE, RECORD, SCRATCH
 from isomer.serve.log import log_event
 from isomer.serve.metrics import Metrics
 from isomer.serve.options import Limits
-from isomer.system.files import atomic_path, lock_folder
+from isomer.system.files import atomic_path, discard, lock_folder
 
 
 class JobStore:
@@ -185,8 +185,7 @@ class JobStore:
     def remove_pictures(self, job: Job) -> None:
         """Remove the pictures of a job that no longer runs."""
         for path in picture_path(self.path(job), 0).parent.glob("*.jpg"):
-            with suppress(OSError):  # on Windows, one that a client is reading
-                path.unlink()
+            discard(path)  # a client may be reading it
 
     def clean(self, job: Job) -> None:
         """Remove all files of a job except its upload, after an incomplete segmentation."""

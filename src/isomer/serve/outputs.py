@@ -27,6 +27,7 @@ from isomer.serve.jobs import BACKGROUNDS, OUTPUTS, PREVIEW_VIDEO, TIMES, UPLOAD
 from isomer.serve.log import log_event
 from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, TIMELINE, ResultRequest
 from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.system.files import discard
 
 _HEADER_BYTES = 2**20  # maximum size of the headers and indices of a result in bytes
 _KEPT_STATES = 3  # number of lists of corrections whose results stay, so that undo and redo are quick
@@ -177,7 +178,7 @@ class OutputCache:
             finally:
                 self._progress.pop(path, None)
             if is_outdated():
-                path.unlink(missing_ok=True)
+                discard(path)
                 raise OutdatedError
             os.utime(path.parents[1])
             await asyncio.to_thread(self.store.remove_outputs, job, _KEPT_STATES)

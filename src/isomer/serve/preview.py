@@ -41,7 +41,7 @@ from isomer.results import Results
 from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
 from isomer.serve.worker_process import Report
 from isomer.stream.edge_refiner import EdgeRefiner
-from isomer.system.files import FileTransaction, atomic_path
+from isomer.system.files import FileTransaction, atomic_path, discard
 from isomer.system.prefetch import Stages
 
 _Number = TypeVar("_Number", np.uint8, np.float32)
@@ -74,7 +74,7 @@ def create_preview(
         segmented = render_preview(frame, source, values, load_refiner(is_tracked))
         writer.write(segmented)
         picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
-        picture_path(folder, len(times) - _MAX_PICTURES).unlink(missing_ok=True)
+        discard(picture_path(folder, len(times) - _MAX_PICTURES))  # a client may be reading it
         times.append(frame.time)
         checksums.append(_checksum(values))
 
@@ -209,7 +209,7 @@ class Preview:
                     report(frame.index, len(self._timestamps))
             with av.open(str(run.absolute())) as container:
                 new_packets |= zip(positions, _read_packets(container), strict=True)
-            run.unlink()
+            discard(run)
         self._replace_packets(path, new_packets)
 
     def _replace_packets(self, path: Path, new_packets: dict[int, Packet[VideoStream]]) -> None:

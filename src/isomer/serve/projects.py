@@ -21,6 +21,7 @@ from isomer.results.project_video import is_same_video
 from isomer.serve.jobs import CORRECTIONS, PROJECT_FILES, RANGE
 from isomer.serve.options import Limits
 from isomer.serve.source import open_upload, read_stated
+from isomer.system.files import discard, retry_while_open
 
 _PROJECT = Path(PROJECT_FILES, f"upload{SUFFIX}")
 _REMEDY = f"send the zip of the page, or a file {SUFFIX} and the zip beside it"
@@ -91,10 +92,10 @@ def _unpack(path: Path, limits: Limits) -> None:
                 for target, suffix in ((path, SUFFIX), (results, "".join(results.suffixes))):
                     [name] = (name for name in archive.namelist() if name.endswith(suffix) and "/." not in name)
                     target.write_bytes(archive.read(name))
-            files[0].unlink()
+            discard(files[0])
         else:
-            files[0].rename(path)
-            files[1].rename(results)
+            retry_while_open(lambda: files[0].rename(path))
+            retry_while_open(lambda: files[1].rename(results))
         _open_zip(results, limits).close()
     except InputError:
         raise

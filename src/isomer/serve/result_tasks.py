@@ -37,6 +37,7 @@ from isomer.serve.preview import open_preview, write_preview
 from isomer.serve.projects import export_project
 from isomer.serve.source import open_upload, read_crop, shorten_paths
 from isomer.serve.worker_process import Report
+from isomer.system.files import discard, retry_while_open
 
 PREVIEW, OBJECTS, TIMELINE, PROJECT = "preview", "objects", "timeline", "project"
 """Kinds of results that are not in `isomer.media.OUTPUT_FORMATS`."""
@@ -61,7 +62,7 @@ def write_result(
     request = replace(request, options=options)
     with (
         shorten_paths(folder),
-        tempfile.TemporaryDirectory(dir=folder, prefix=SCRATCH) as scratch,
+        tempfile.TemporaryDirectory(dir=folder, prefix=SCRATCH, ignore_cleanup_errors=True) as scratch,
         warnings.catch_warnings(),
     ):
         warnings.simplefilter("ignore")  # the job has the warnings of its segmentation
@@ -85,7 +86,7 @@ def write_result(
             writer.write_project(limits)
         quota.check()  # encoders write their last frames at the end
         path.parent.mkdir(parents=True, exist_ok=True)
-        writer.path.replace(path)
+        retry_while_open(lambda: writer.path.replace(path))
 
 
 def count_pixel_bytes(kind: str) -> int:
@@ -207,4 +208,4 @@ def _move_to_zip(files: Sequence[Path], path: Path) -> None:
             # `ZipInfo` has a fixed date, so that the same masks give the same bytes.
             with archive.open(zipfile.ZipInfo(file.name), "w") as entry, file.open("rb") as content:
                 shutil.copyfileobj(content, entry)
-            file.unlink()  # saves the disk space of a second copy
+            discard(file)  # saves the disk space of a second copy

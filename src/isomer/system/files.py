@@ -11,6 +11,7 @@ import time
 import zlib
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -23,6 +24,7 @@ _ATTEMPTS = 10  # to create a folder and something in it, while other processes 
 _MAX_NAME = 200  # bytes of a file name that leave room for the additions of its hidden names; file systems allow 255
 _PAUSES = (0.001, 0.004, 0.015, 0.06, 0.25, 1)  # seconds between the attempts at a file that is open elsewhere
 _IN_USE = (5, 32)  # error codes of Windows for replacing an open file
+_LOCK_SUFFIX = "-lock"  # of the file beside a hidden file or folder, which its writer keeps locked
 
 
 def local_path(path: str | Path) -> Path:
@@ -80,6 +82,17 @@ def retry_while_open(action: Callable[[], _T]) -> _T:
     return action()
 
 
+def discard(path: Path) -> None:
+    """Remove a file or folder that is no longer needed, if it exists; one that another program keeps open stays."""
+    _try_to(lambda: _remove(path))
+
+
+def _try_to(action: Callable[[], object]) -> None:
+    """Run a step of a clean-up. Its error would fail a finished task, or hide the error that has ended the task."""
+    with suppress(OSError):
+        retry_while_open(action)
+
+
 @contextmanager
 def lock_folder(folder: Path) -> Iterator[None]:
     """Create a folder and lock it against other processes, with a hidden file in it; the lock ends with the process."""
@@ -128,7 +141,7 @@ def _open_locked(path: Path) -> int | None:
     """Open and lock a file; return None if another process has locked it."""
     while True:
         file = os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
-        if not take_lock(file):
+        if not _take_lock(file):
             os.close(file)
             return None
         with suppress(FileNotFoundError):
@@ -137,7 +150,7 @@ def _open_locked(path: Path) -> int | None:
         os.close(file)  # its last owner has removed it meanwhile
 
 
-def take_lock(file: int) -> bool:
+def _take_lock(file: int) -> bool:
     """Lock an open file until it is closed or the process ends; return False if another process has locked it."""
     try:
         _lock(file)
@@ -207,12 +220,9 @@ class FileTransaction:
             with suppress(FileNotFoundError):
                 path.lstat()  # fails where the name is too long, unlike the hidden one
             _remove_abandoned(path)
-            hidden = path.with_name(_draw_hidden_name(path) + path.suffix)
-            flags = os.O_RDWR | os.O_CREAT | os.O_EXCL
-            handle = _create_in(path.parent, lambda: os.open(hidden, flags, 0o666), self._resources)
-        self._resources.callback(hidden.unlink, missing_ok=True)
+            hidden = self._reserve(path, path.parent, path.suffix)
+            hidden.touch(exist_ok=False)
         self._files.append((hidden, path, hidden.stat().st_mode))
-        self._lock_until_end(handle)
         return hidden
 
     def folder(self, path: Path) -> Path:
@@ -226,7 +236,8 @@ class FileTransaction:
                 raise InputError(f"{path}: is {what}, not a folder; choose another output")
             parent = path if path.is_dir() else path.parent  # `path` may be on another file system than its parent
             _remove_abandoned(path)
-            hidden = _create_in(parent, lambda: self._hidden_folder(path, parent), self._resources)
+            hidden = self._reserve(path, parent)
+            hidden.mkdir()
         self._folders.append((hidden, path))
         return hidden
 
@@ -252,35 +263,34 @@ class FileTransaction:
             for path in self._obsolete:
                 with report_write_errors(path):
                     self._back_up(path, path.parent, undo)
-                    path.unlink(missing_ok=True)
+                    retry_while_open(partial(path.unlink, missing_ok=True))
             undo.pop_all()
 
-    def _hidden_folder(self, path: Path, parent: Path) -> Path:
-        hidden = parent / _draw_hidden_name(path)
-        hidden.mkdir()
-        self._resources.callback(shutil.rmtree, hidden, ignore_errors=True)
-        if os.name != "nt":  # which opens no folders
-            self._lock_until_end(os.open(hidden, os.O_RDONLY))
-        return hidden
+    def _reserve(self, path: Path, parent: Path, suffix: str = "") -> Path:
+        """Return a new hidden path for `path` in the folder `parent`; what is there at the end is removed.
 
-    def _lock_until_end(self, file: int) -> None:
-        """Lock an open file or folder, which distinguishes it from the remains of a killed process."""
-        if os.name == "nt":  # where a locked file cannot be written
-            os.close(file)
-        else:
-            take_lock(file)
-            self._resources.callback(os.close, file)
+        A lock distinguishes it from the remains of a killed process. The lock is a file of its own, because Windows
+        opens no folder, writes to no locked file and renames no open one.
+        """
+        while True:
+            name = _draw_hidden_name(path)
+            if self._resources.enter_context(_hold(parent / (name + _LOCK_SUFFIX))):  # else taken for abandoned
+                self._resources.callback(discard, parent / (name + suffix))
+                return parent / (name + suffix)
 
     def _publish_folder(self, path: Path, hidden: Path, undo: ExitStack) -> None:
         """Rename a hidden folder to its final path or, if that exists, move its files there."""
-        try:
-            hidden.rename(path)
-            undo.callback(path.rename, hidden)
-        except OSError:
-            if not path.is_dir():
-                raise
-            for file in hidden.iterdir():
-                self._replace(path / file.name, file, path, undo)
+        if not path.is_dir():
+            try:
+                retry_while_open(lambda: hidden.rename(path))
+            except OSError:
+                if not path.is_dir():  # else another process has just created it
+                    raise
+            else:
+                undo.callback(_try_to, lambda: path.rename(hidden))
+                return
+        for file in hidden.iterdir():
+            self._replace(path / file.name, file, path, undo)
 
     def _replace(self, path: Path, hidden: Path, output: Path, undo: ExitStack) -> None:
         if path.is_dir():
@@ -288,18 +298,28 @@ class FileTransaction:
         if os.path.lexists(path):
             self._back_up(path, output, undo)
         retry_while_open(lambda: hidden.replace(path))
-        undo.callback(path.replace, hidden)
+        undo.callback(_try_to, lambda: path.replace(hidden))
 
     def _back_up(self, path: Path, output: Path, undo: ExitStack) -> None:
         """Back up the file at `path` until the transaction ends; if possible by a link, so that it also stays there."""
+        _check_replaceable(path)
         if output not in self._backups:
-            self._backups[output] = self._hidden_folder(output, path.parent)
+            self._backups[output] = self._reserve(output, path.parent)
+            self._backups[output].mkdir()
         backup = self._backups[output] / path.name
         try:
             os.link(path, backup)
         except OSError:
             retry_while_open(lambda: path.rename(backup))
-        undo.callback(_restore, backup, path)
+        undo.callback(_try_to, lambda: _restore(backup, path))
+
+
+def _check_replaceable(path: Path) -> None:
+    """Raise PermissionError for an open or read-only file on Windows, where a link to it could not be removed again."""
+    if os.name == "nt":
+        retry_while_open(lambda: path.rename(path))
+        if not os.access(path, os.W_OK):
+            raise PermissionError(errno.EACCES, "it is read-only")
 
 
 def _restore(backup: Path, path: Path) -> None:
@@ -309,32 +329,35 @@ def _restore(backup: Path, path: Path) -> None:
 
 def remove_partial_files(path: Path) -> None:
     """Remove the hidden files of `path`; no process may be writing it."""
-    for hidden in _find_hidden(path):
-        _remove(hidden)
+    for hidden, _ in _find_hidden(path):
+        discard(hidden)
 
 
 def _remove_abandoned(path: Path) -> None:
     """Remove the hidden files of `path` that no process has locked."""
-    if os.name == "nt":
-        return
-    for hidden in _find_hidden(path):
-        with suppress(OSError):
-            file = os.open(hidden, os.O_RDONLY)
-            try:
-                _lock(file)
+    for hidden, lock in _find_hidden(path):
+        with suppress(OSError), ExitStack() as stack:
+            with suppress(FileNotFoundError):  # a writer creates its lock first and removes it last
+                file = os.open(lock, os.O_RDONLY)
+                try:
+                    _lock(file)  # also fails on a file system without locks, where a writer may be at work
+                except OSError:
+                    os.close(file)
+                    raise
+                stack.callback(_release, lock, file)
+            if hidden != lock:
                 _remove(hidden)
-            finally:
-                os.close(file)
 
 
-def _find_hidden(path: Path) -> list[Path]:
-    """Return the hidden files and folders of a path, of any process."""
-    pattern = glob.escape(_prefix(path)) + "?" * 8
+def _find_hidden(path: Path) -> list[tuple[Path, Path]]:
+    """Return the hidden files, folders and locks of a path, of any process, each with the path of its lock."""
+    prefix = _prefix(path)
+    length = len(prefix) + 8  # of a hidden name without its suffix
     return [
-        hidden
+        (hidden, hidden.with_name(hidden.name[:length] + _LOCK_SUFFIX))
         for folder in (path.parent, path)
-        for suffix in {path.suffix, ""}
-        for hidden in folder.glob(pattern + suffix)
+        for hidden in folder.glob(glob.escape(prefix) + "[0-9a-f]" * 8 + "*")
+        if hidden.name[length:].lower() in (path.suffix.lower(), "", _LOCK_SUFFIX)
     ]
 
 
@@ -342,7 +365,7 @@ def _remove(path: Path) -> None:
     if path.is_dir():
         shutil.rmtree(path)
     else:
-        path.unlink()
+        path.unlink(missing_ok=True)
 
 
 def _prefix(path: Path) -> str:

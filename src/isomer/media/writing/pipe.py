@@ -91,7 +91,8 @@ class OutputTransaction(FileTransaction):
         with report_output_errors(path):
             # Opened at once, so that its reader gets an end also after an error.
             pipe = self._pipes.enter_context(open(1 if is_standard else path, "wb", closefd=not is_standard))  # noqa: SIM115
-            copy = Path(self._pipes.enter_context(tempfile.TemporaryDirectory(prefix="isomer-")), "output")
+            folder = tempfile.TemporaryDirectory(prefix="isomer-", ignore_cleanup_errors=True)
+            copy = Path(self._pipes.enter_context(folder), "output")
         self._copies.append((path, copy, pipe))
         return copy
 
