@@ -362,6 +362,8 @@ def test_every_numeric_option_has_bounds_and_is_refused_before_any_work(
     command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """No input exists, so a command that begins its work names that instead of the option."""
+    if command in ("export", "prune"):
+        pytest.importorskip("torch", reason="needs PyTorch")
     for work in ("serve.server.serve", "synthetic.clip.write_clip", "benchmark.pipeline.benchmark"):
         monkeypatch.setattr(f"isomer.{work}", lambda *_, **__: pytest.fail("the work began"))
     monkeypatch.chdir(tmp_path)

@@ -16,6 +16,7 @@ from isomer.weights import BUNDLED_WEIGHTS
 
 
 def test_default_weights_find_a_drawn_moving_object() -> None:
+    pytest.importorskip("torch", reason="needs PyTorch")
     frames = SceneSource(draw_scene(np.random.default_rng(0), (428, 240)), 6)
     masks = [mask for _, mask in frames.with_masks()]
     similarity = RegionSimilarity()
