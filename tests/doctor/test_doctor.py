@@ -18,7 +18,7 @@ import pytest
 
 import isomer
 from isomer.cli.main import main
-from isomer.doctor import installation, self_test
+from isomer.doctor import installation, networks, self_test
 from isomer.doctor.machine import check_cache, check_gpu
 from isomer.doctor.result import CheckResult, CheckState
 from isomer.errors import how_to_install
@@ -30,6 +30,7 @@ from isomer.pipeline import segment_video
 from isomer.runtime import machine
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
+from isomer.weights import BUNDLED_WEIGHTS
 
 Capture = pytest.CaptureFixture[str]
 Patch = pytest.MonkeyPatch
@@ -50,15 +51,17 @@ def report(capsys: Capture) -> dict:
 def no_self_test(monkeypatch: Patch) -> None:
     """Leave out the self-test of the backends, which takes seconds."""
     monkeypatch.setattr(self_test, "check_backend", lambda name: CheckResult(name, CheckState.ok, "not tested"))
+    monkeypatch.setattr(networks, "check_networks", lambda: CheckResult("networks", CheckState.ok, "not tested"))
 
 
-check_backend_once = cache(self_test.check_backend)
+check_backend_once, check_networks_once = cache(self_test.check_backend), cache(networks.check_networks)
 
 
 @pytest.fixture
 def one_self_test(monkeypatch: Patch) -> None:
     """Run the self-test of each backend once for all tests that only read its report."""
     monkeypatch.setattr(self_test, "check_backend", check_backend_once)
+    monkeypatch.setattr(networks, "check_networks", check_networks_once)
 
 
 @pytest.mark.usefixtures("one_self_test")
@@ -89,6 +92,9 @@ def test_json_report_has_details(capsys: Capture, shared_cache: Path) -> None:
         if findings[name]["state"] == "ok":
             assert findings[name]["details"]["similarity"] >= 0.98
             assert findings[name]["details"]["difference"] <= 0.004  # of 8-bit integers
+    tested = findings["networks"]["details"]
+    assert {f"{name}.onnx" for name in tested} == {file.name for file in BUNDLED_WEIGHTS.glob("*.onnx")} - {"detr.onnx"}
+    assert {result["way"].split()[0] for result in tested.values()} == {"OpenVINO"}  # no fallback hides a fault
     assert findings["cache"]["details"]["folder"] == str(shared_cache)
     assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()
 

@@ -13,9 +13,10 @@ import pytest
 import isomer
 from isomer.errors import how_to_install
 from isomer.metrics import RegionSimilarity
-from isomer.model.weights import find_graph, find_int8_graph
+from isomer.model.weights import find_graph
 from isomer.model.zoo import list_models
 from isomer.pipeline import Segmenter
+from isomer.runtime.ways import Graph
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
@@ -40,27 +41,23 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
         assert similarity.result().mean > 0.9999
 
 
-@pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if find_int8_graph(name)])
-def test_int8_masks_match_float32(model: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if Graph(name).int8_path])
+def test_int8_masks_match_float32(model: str) -> None:
     openvino = pytest.importorskip("openvino")
     frames = SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3)
 
-    def maps(machine: str, **options: str) -> np.ndarray:
-        monkeypatch.setattr("platform.machine", lambda: machine)
+    def maps(**options: str) -> np.ndarray:
         segmenter = Segmenter(model, size=192, key_interval=1, edges="map", tracking=0, **options)
         return np.stack([result.probability for result in segmenter(frames)])
 
-    expected, actual = maps("x86_64", backend="openvino", precision="float"), maps("x86_64", backend="openvino")
+    expected, actual = maps(backend="openvino", precision="float"), maps(backend="openvino", precision="int8")
     similarity = RegionSimilarity()
     for pair in zip(expected, actual, strict=True):
         similarity.step(*(np.where(map_ >= 0.5, 255, 0).astype(np.uint8) for map_ in pair))
     assert 0.95 < similarity.result().mean < 1
-    # Other processors and backends use float32. One that has bfloat16 cannot stand in for them.
-    if "BF16" in openvino.Core().get_property("CPU", "OPTIMIZATION_CAPABILITIES"):
-        return
-    np.testing.assert_array_equal(maps("arm64", backend="openvino"), expected)
-    if find_spec("torch"):
-        assert np.abs(maps("x86_64", backend="torch", device="cpu") - expected).max() < 1e-2
+    # PyTorch uses float32, unless the processor has bfloat16 for the other networks.
+    if find_spec("torch") and "BF16" not in openvino.Core().get_property("CPU", "OPTIMIZATION_CAPABILITIES"):
+        assert np.abs(maps(backend="torch", device="cpu") - expected).max() < 1e-2
 
 
 @pytest.mark.parametrize("model", BUNDLED_MODELS)

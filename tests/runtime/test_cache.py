@@ -63,7 +63,7 @@ def test_damaged_compiled_network_is_compiled_again(tmp_path: Path, monkeypatch:
     expected = create_backend("isomer_efficientnet_lite0", "openvino")(image, image)
     for damage in (overwrite_weights, truncate_files):
         folders = list((tmp_path / "isomer").iterdir())
-        assert len(folders) == 2  # converted and compiled
+        assert len(folders) == 3  # converted, compiled and tested
         for folder in folders:
             damage(folder)
         np.testing.assert_array_equal(create_backend("isomer_efficientnet_lite0", "openvino")(image, image), expected)
@@ -127,3 +127,35 @@ def test_entry_depends_on_the_weights_beside_a_graph(tmp_path: Path) -> None:
         (tmp_path / "net.bin").write_text(weights)
         folders.add(get_network_folder(tmp_path / "net.xml", ("numpy",)))
     assert len(folders) == 2
+
+
+def test_the_entries_that_were_used_longest_ago_go_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def use(name: str, size: int = 1000) -> str:
+        return load_or_create(
+            tmp_path / name, lambda _: "read", lambda: "made", lambda _, new: (new / "net").write_bytes(bytes(size))
+        )
+
+    monkeypatch.setattr("isomer.runtime.cache.MAX_BYTES", 3500)
+    killed, unfinished, kept = "." + 32 * "a", "." + 32 * "b", ["facebook--detr-1d5f", "tested-0"]
+    for second, name in enumerate([*kept, "openvino-a", "openvino-b-1", "coreml-c"]):
+        use(name)
+        os.utime(tmp_path / name, (second, second))
+    for name in killed, unfinished:
+        (tmp_path / name).mkdir()
+    os.utime(tmp_path / killed, (0, 0))
+    assert (use("openvino-a"), use("onnx-d")) == ("read", "made")
+    assert {path.name for path in tmp_path.iterdir()} == {*kept, unfinished, "openvino-a", "coreml-c", "onnx-d"}
+    assert (use("onnx-e", 5000), use("onnx-e")) == ("made", "read")  # it is larger than the limit, but in use
+    assert {path.name for path in tmp_path.iterdir()} == {*kept, unfinished, "onnx-e"}
+
+
+def test_two_processes_at_once_use_the_entry_of_the_faster(tmp_path: Path) -> None:
+    def use(create: Callable[[], str]) -> str:
+        return load_or_create(
+            tmp_path / "tested-0",
+            lambda folder: (folder / "way").read_text(),
+            create,
+            lambda way, folder: (folder / "way").write_text(way),
+        )
+
+    assert use(lambda: use(lambda: "int8") and "float16") == "int8"

@@ -20,7 +20,9 @@ from isomer.errors import InputError
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend, devices, network
 from isomer.runtime.machine import report_lack_of_memory
-from isomer.runtime.network import SelfTest, load_network
+from isomer.runtime.network import load_network
+from isomer.runtime.probes import ANSWERS
+from isomer.runtime.self_test import run_on_device
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 Patch = pytest.MonkeyPatch
@@ -76,7 +78,7 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monk
 
     def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None, **_: bool) -> Any:
         if device == "cuda:1":
-            on_device.append(file.stem)
+            on_device.append(getattr(file, "stem", "dinov2"))  # which comes as bytes, without its rounding
         return open_session(file)
 
     for module in (onnx, onnx_core):
@@ -101,7 +103,7 @@ def test_full_precision_is_float32_with_amx_too(
     (tmp_path / "cpuinfo").write_text("flags: avx512f amx_bf16")
     monkeypatch.setattr("isomer.runtime.openvino._CPU_FLAGS", tmp_path / "cpuinfo")
     monkeypatch.setattr("isomer.runtime.openvino.compile_model", lambda read, shape, device, settings, folder: settings)
-    backend = create_backend("isomer_mobilenet_v2", "openvino", "cpu", precision=precision)
+    backend = create_backend(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.onnx", "openvino", "cpu", precision=precision)
     assert backend.compile(IMAGES.shape)["INFERENCE_PRECISION_HINT"] == expected
 
 
@@ -120,6 +122,7 @@ def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None
     onnx_core._preload_cuda.cache_clear()
     for device in ("coreml", "cuda:1", "cuda"):
         onnx_core.open_session(b"", device).run(None, {})
+    assert Path(calls[0].pop("ModelCacheDirectory")).is_dir()
     assert calls == [{"ModelFormat": "MLProgram"}, "preload", {"device_id": "1"}, {}]
 
 
@@ -155,7 +158,9 @@ def test_a_device_of_pytorch_alone_is_noted_once(caplog: pytest.LogCaptureFixtur
 def test_self_test(
     on_device: Callable[[Any], Any], results: list[float], notes: int, caplog: pytest.LogCaptureFixture
 ) -> None:
-    run = SelfTest("net", "gpu", lambda: lambda inputs: [on_device(inputs["x"])], lambda: lambda inputs: [inputs["x"]])
+    run = run_on_device(
+        "net", "gpu", lambda: lambda inputs: [on_device(inputs["x"])], lambda: lambda inputs: [inputs["x"]]
+    )
     assert [run({"x": np.array([x])})[0][0] for x in (1.0, 2.0, 3.0)] == pytest.approx(results)
     assert len(caplog.messages) == notes
 
@@ -177,15 +182,15 @@ def test_failed_allocations_are_memory_errors(message: str, expected: type[Excep
 
 def test_the_table_lists_all_files_of_weights() -> None:
     listed = {name for spec in NETWORKS.values() for name in (*spec.files, spec.card.name)}
-    assert listed == {file.name for file in BUNDLED_WEIGHTS.glob("[!_.]*")}
+    assert listed | {ANSWERS.name} == {file.name for file in BUNDLED_WEIGHTS.glob("[!_.]*")}
 
 
 def test_after_a_failed_self_test_the_processor_takes_its_usual_precision() -> None:
     def constant(value: float) -> Callable[[], Any]:
         return lambda: lambda _: [np.full(4, value, np.float32)]
 
-    assert SelfTest("a", "cuda", constant(1), constant(2), constant(1))({})[0][0] == 1
-    assert SelfTest("a", "cuda", constant(5), constant(2), constant(1))({})[0][0] == 2
+    assert run_on_device("a", "cuda", constant(1), constant(2), constant(1))({})[0][0] == 1
+    assert run_on_device("a", "cuda", constant(5), constant(2), constant(1))({})[0][0] == 2
 
 
 def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
@@ -210,9 +215,9 @@ def test_threads_take_turns_where_a_library_needs_it(device: str, monkeypatch: P
             time.sleep(0.02)
 
     def create_session(network: bytes, options: object, providers: list[Any]) -> SimpleNamespace:
-        run = work if device == "directml" else lambda *_: None
+        run = work if providers[0][0] == "DmlExecutionProvider" else lambda *_: None
         run()
-        return SimpleNamespace(get_providers=lambda: [providers[0][0]], run=run)
+        return SimpleNamespace(get_providers=lambda: [providers[0][0]], get_inputs=list, run=run)
 
     monkeypatch.setattr(onnx_core.ort, "InferenceSession", create_session)
     monkeypatch.setattr(onnx_core.ort, "preload_dlls", work, raising=False)
@@ -237,17 +242,20 @@ def test_the_norm_of_a_graph_does_not_overflow_in_float16() -> None:
 
 
 @pytest.mark.filterwarnings("ignore:Duplicate provider")
-def test_coreml_gets_fixed_shapes(monkeypatch: Patch) -> None:
+@pytest.mark.parametrize("device", ["coreml", "directml"])
+def test_coreml_and_directml_get_fixed_shapes(device: str, monkeypatch: Patch, tmp_path: Path) -> None:
     pytest.importorskip("onnxruntime")
     from isomer.runtime import onnx_core
 
-    monkeypatch.setitem(onnx_core.PROVIDERS, "coreml", "CPUExecutionProvider")
-    session = onnx_core.open_session(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.onnx", "coreml")
+    monkeypatch.setitem(onnx_core.PROVIDERS, device, "CPUExecutionProvider")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    session = onnx_core.open_session(BUNDLED_WEIGHTS / "isomer_mobilenet_v2.onnx", device)
     create, created = onnx_core._create_session, []
     monkeypatch.setattr(onnx_core, "_create_session", lambda *values: created.append(create(*values)) or created[-1])
     for images in IMAGES, IMAGES, IMAGES[:, :, :32].repeat(3, 2):
         assert session.run(None, {"frames": images, "flows": images})[0].ndim == 3
     assert [fixed.get_inputs()[0].shape for fixed in created] == [[1, 64, 64, 3], [1, 64, 96, 3]]
+    assert len(list(tmp_path.glob("isomer/coreml-*"))) == (2 if device == "coreml" else 0)  # one for each shape
 
 
 def test_auto_passes_over_a_device_that_cannot_allocate(monkeypatch: Patch) -> None:

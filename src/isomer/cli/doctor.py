@@ -1,7 +1,7 @@
 """Check the installation.
 
-It lists versions, backends, codecs and GPUs, and compares the masks of three rendered frames with stored ones. Add its
-output to a bug report. The exit code is 1 if a check fails.
+It lists versions, backends, codecs and GPUs. It compares the answer of every network, and the masks of three rendered
+frames, with stored ones. Add its output to a bug report. The exit code is 1 if a check fails.
 """
 
 from __future__ import annotations

@@ -14,6 +14,7 @@ def run_checks() -> Iterator[CheckResult]:
     """Run all checks and yield their results."""
     from isomer.doctor.installation import check_codecs, check_opencv_build, check_packages
     from isomer.doctor.machine import check_cache, check_gpu, check_limits
+    from isomer.doctor.networks import check_networks
     from isomer.doctor.self_test import check_backend
 
     yield _run("packages", check_packages)
@@ -25,6 +26,7 @@ def run_checks() -> Iterator[CheckResult]:
         yield results[-1]
     if all(result.state is CheckState.absent for result in results):
         yield CheckResult("runtime", CheckState.wrong, "no backend is installed; install one as described above")
+    yield _run("networks", check_networks)
     yield _run("gpu", check_gpu)
     yield _run("cache", check_cache)
     yield _run("limits", check_limits)

@@ -6,7 +6,6 @@ OpenVINO and ONNX Runtime.
 
 from __future__ import annotations
 
-import platform
 from pathlib import Path
 
 from isomer.weights import NETWORKS
@@ -33,14 +32,6 @@ def find_graph(model: str | Path) -> Path | None:
     if is_path(model):
         return Path(model) if str(model).endswith(GRAPHS) else None
     return _locate(str(model), f"{model}.onnx")
-
-
-def find_int8_graph(model: object, part: str = "") -> Path | None:
-    """Return the file in 8-bit integers of a network given by its name, if OpenVINO runs one faster here."""
-    if not isinstance(model, str) or platform.machine() not in ("x86_64", "AMD64"):
-        return None
-    graph = _locate(model, f"{part}.onnx")
-    return graph if graph and graph.name in NETWORKS[model].quantized else _locate(model, f"{part}_int8.xml")
 
 
 def _locate(name: str, ending: str) -> Path | None:

@@ -6,7 +6,6 @@ The weights are in the package, see `weights/sam2.md`.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from enum import IntEnum
 from functools import cache
 from typing import Any, NamedTuple
@@ -74,12 +73,9 @@ class Sam2:
     """The network, without any state of a video."""
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
-        # These are compiled for each side: it is faster, and OpenVINO 2025.0 computes wrong values otherwise.
-        self._encode, self._memorize, self._attend = (
-            load_network("sam2", runtime, part) for part in ("encoder", "memory_encoder", "memory_attention")
+        self._encode, self._memorize, self._attend, self._decode = (
+            load_network("sam2", runtime, part) for part in ("encoder", "memory_encoder", "memory_attention", "decoder")
         )
-        # The decoder takes little of the time, and in bfloat16 its masks can be far off.
-        self._decode = load_network("sam2", replace(runtime, precision="float"), "decoder", is_static=False)
 
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         """Return the features of an RGB image, uint8 [H, W, 3], resized to a square; this is the slowest step."""

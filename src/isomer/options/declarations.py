@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from isomer.runtime.backend import Backend
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
-PRECISIONS = ("int8", "float")
+PRECISIONS = ("auto", "int8", "float")
 FLOWS = ("dis", "raft")
 FITS = ("cover", "contain", "stretch")
 EDGES = ("map", "refined", "matte")
@@ -138,7 +138,7 @@ class SegmenterOptions(OptionGroup):
     )
     precision: str | None = option(
         None,
-        "int8 (up to twice as fast in OpenVINO, with slightly different edges) or float (full precision)",
+        "auto (the fastest here), int8 (up to twice as fast, with slightly different edges) or float (full precision)",
         kind=str,
         choices=PRECISIONS,
         metavar="P",

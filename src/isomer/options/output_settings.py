@@ -76,6 +76,8 @@ def resume_options(
             earlier[name] = default
     if options.quality != SegmenterOptions.quality:  # the preset sets the options without a value
         earlier = {name: value for name, value in earlier.items() if names[name].default is not None}
+    if options.precision is None and settings.get("precision") == "int8":  # the default up to version 0.5.0
+        earlier["precision"] = "int8"
     if options.model is None and settings.get("model") == EARLIER_MODEL and not options.commercial:
         earlier["model"] = EARLIER_MODEL
     if options.tracking is None and "tracking" not in settings:  # only `best` and `commercial` had the tracker

@@ -26,7 +26,7 @@ class QualityPreset:
     views: int = 1
     smoothing: float = 1.0
     passes: int = 1
-    precision: str = "int8"
+    precision: str = "auto"
     detail: int = 256
     appearance: int = 0
     tracking: int = 448

@@ -1,7 +1,8 @@
 """Cache of converted and compiled networks, so that only the first use of a network is slow.
 
 An entry is a folder that appears whole, with the checksums of its files, and never changes: other processes may have
-its files mapped into memory. Entries can be deleted at any time. Without a writable folder there is no cache.
+its files mapped into memory. Entries can be deleted at any time, and those that were used longest ago are, when all
+together exceed `MAX_BYTES`. Without a writable folder there is no cache.
 """
 
 from __future__ import annotations
@@ -9,9 +10,11 @@ from __future__ import annotations
 import hashlib
 import logging
 import os
+import re
 import shutil
+import time
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import metadata
@@ -23,7 +26,14 @@ from isomer.errors import reason
 
 T = TypeVar("T")
 
+MAX_BYTES = 1_000_000_000
+"""Limit of all converted and compiled networks together."""
+
 _CHECKSUMS = "checksums.txt"
+# Downloads stay, and so do the small results of the self-tests: a second test might select another precision.
+_PRUNABLE = re.compile(r"(openvino|onnx|coreml)(-[0-9a-f]+)+")
+_TEMPORARY = re.compile(r"\.[0-9a-f]{32}")
+_MAX_WRITING = 3600  # seconds after which an unfinished entry is that of a killed process
 
 _log = logging.getLogger(__name__)
 
@@ -52,11 +62,14 @@ def create_writable(folder: Path) -> bool:
     return os.access(folder, os.W_OK)
 
 
-def get_network_folder(weights: Path, packages: tuple[str, ...]) -> Path | None:
-    """Return the entry of one network, which also depends on the versions of packages; None without a cache."""
+def get_network_folder(weights: Path | bytes, packages: Sequence[str], kind: str = "") -> Path | None:
+    """Return the entry of one network, which also depends on the versions of packages; None without a cache.
+
+    Its name begins with the kind, by default with the first package.
+    """
     folder = cache_folder()
     try:
-        return folder / f"{packages[0]}-{_key(weights, packages)}" if folder else None
+        return folder / f"{kind or packages[0]}-{_key(weights, packages)}" if folder else None
     except metadata.PackageNotFoundError:  # in a frozen program, where entries of other versions could be mistaken
         return None
 
@@ -71,25 +84,63 @@ def load_or_create(
 ) -> T:
     """Read a network from its entry or, if that is missing or damaged, create it and write it there."""
     if folder and folder.is_dir():
-        with suppress(Exception):  # every runtime has its own exceptions
-            if (folder / _CHECKSUMS).read_bytes() == _list_checksums(folder):
-                return read(folder)
+        if stored := _read_entry(folder, read):
+            return stored[0]
         _log.info("%s: damaged; created again", folder)
         shutil.rmtree(folder, ignore_errors=True)
     network = create()
     if folder:
-        temporary = folder.with_name(f".{uuid4().hex}")
+        temporary = _name_temporary(folder)
         try:
             temporary.mkdir()
             write(network, temporary)
             (temporary / _CHECKSUMS).write_bytes(_list_checksums(temporary))
-            with suppress(OSError):  # another process was faster, with the same result
+            with suppress(OSError):
                 temporary.replace(folder)
+            # If another process was faster, its entry counts: it may have timed the precisions differently.
+            if temporary.exists() and (stored := _read_entry(folder, read)):
+                return stored[0]
         except (OSError, RuntimeError) as error:  # RuntimeError: from OpenVINO, if the disk is full
             _log.info("%s: cannot store the converted network there (%s)", folder.parent, reason(error))
         finally:
             shutil.rmtree(temporary, ignore_errors=True)
+        prune(newest=folder)
     return network
+
+
+def prune(newest: Path) -> None:
+    """Mark an entry as used, and remove those beside it that were used longest ago, until the rest fits the limit."""
+    entries = []
+    with suppress(OSError):
+        os.utime(newest)
+    for entry in newest.parent.glob("*"):
+        with suppress(OSError):  # another process may remove it at the same time
+            if _PRUNABLE.fullmatch(entry.name):
+                size = sum(file.stat().st_size for file in entry.rglob("*") if file.is_file())
+                entries.append((entry == newest, entry.stat().st_mtime, size, entry))
+            elif _TEMPORARY.fullmatch(entry.name) and time.time() - entry.stat().st_mtime > _MAX_WRITING:
+                shutil.rmtree(entry)
+    total = 0
+    for is_newest, _, size, entry in sorted(entries, reverse=True):
+        total += size
+        if total > MAX_BYTES and not is_newest:
+            # It vanishes whole, as it appeared. Windows refuses this while another process has one of its files open.
+            with suppress(OSError):
+                shutil.rmtree(entry.rename(_name_temporary(entry)))
+
+
+def _read_entry(folder: Path, read: Callable[[Path], T]) -> tuple[T] | None:
+    """Return what an entry has, and mark it as used; None if it is damaged."""
+    with suppress(OSError):
+        os.utime(folder)
+    with suppress(Exception):  # every runtime has its own exceptions
+        if (folder / _CHECKSUMS).read_bytes() == _list_checksums(folder):
+            return (read(folder),)
+    return None
+
+
+def _name_temporary(folder: Path) -> Path:
+    return folder.with_name(f".{uuid4().hex}")
 
 
 def _list_checksums(folder: Path) -> bytes:
@@ -98,10 +149,13 @@ def _list_checksums(folder: Path) -> bytes:
     return "".join(f"{zlib.crc32(file.read_bytes()):08x} {file.name}\n" for file in files).encode()
 
 
-def _key(weights: Path, packages: tuple[str, ...]) -> str:
+def _key(weights: Path | bytes, packages: Sequence[str]) -> str:
     """Hash all that affects the cached files: weights, code of the network, versions of the packages."""
     digest = hashlib.sha256(" ".join(f"{name}=={metadata.version(name)}" for name in packages).encode())
     digest.update(_code())
+    if isinstance(weights, bytes):
+        digest.update(weights)
+        return digest.hexdigest()[:32]
     # A graph can have its weights in a file beside it.
     beside = {".xml": ".bin", ".onnx": ".safetensors"}.get(weights.suffix)
     for file in (weights, *([weights.with_suffix(beside)] if beside else [])):

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from isomer.errors import ArgumentError, require
-from isomer.model.weights import find_int8_graph
+from isomer.model.weights import find_graph
 from isomer.options import SegmenterOptions
 from isomer.options.option_group import get_options
 from isomer.runtime.backend import Backend
@@ -23,13 +23,15 @@ from isomer.runtime.devices import (
     list_onnx_devices,
     list_openvino_devices,
 )
-from isomer.weights import DEFAULT_MODEL
+from isomer.weights import DEFAULT_MODEL, NETWORKS
 
 if TYPE_CHECKING:
     import numpy as np
     from numpy.typing import NDArray
 
     from isomer.model.network import Isomer
+    from isomer.runtime.self_test import NetworkFunction
+    from isomer.runtime.ways import Way
 
 _log = logging.getLogger(__name__)
 
@@ -53,7 +55,7 @@ def create_backend(
             PyTorch; or `auto` for CUDA, else Apple's MPS, else the CPU.
         workers: Maximum number of batches to compute in parallel.
         precision: One of `isomer.options.PRECISIONS`. With `int8`, OpenVINO uses 8-bit integers if the model has such a
-            file and the processor is from Intel or AMD, else bfloat16 if it has AMX. `float` is float32.
+            file, else floats of 16 bits where these are faster. `auto` is the fastest on this machine, `float` float32.
         threads: Number of OpenVINO's threads on the processor; by default one per core.
 
     Raises:
@@ -75,7 +77,7 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
         from isomer.runtime.pytorch import TorchBackend
 
         return TorchBackend(model, runtime.device)
-    require(f"backend {runtime.backend}", runtime.backend, {"onnx": "onnxruntime"}.get(runtime.backend, "openvino"))
+    require(f"backend {runtime.backend}", runtime.backend, runtime.package)
     target = runtime.on_device()
     if target is None:
         devices = list_onnx_devices() if runtime.backend == "onnx" else list_openvino_devices()
@@ -86,7 +88,10 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
         from isomer.runtime.shared_dinov2 import SharedDinov2Backend
 
         return SharedDinov2Backend(runtime, threads)
-    on_cpu = _open(model, runtime.on_cpu(), workers, threads)
+    if isinstance(model, str) and model in NETWORKS and find_graph(model):
+        on_cpu = _open_tested(model, runtime, workers, threads)
+    else:
+        on_cpu = _open(model, runtime.on_cpu(), workers, threads)
     return on_cpu if target.device == "cpu" else _DeviceBackend(model, target, on_cpu)
 
 
@@ -97,22 +102,35 @@ def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1, threads
         return OnnxBackend(model, target.device)
     from isomer.runtime.openvino import OpenVINOBackend
 
-    int8 = target.precision == "int8" and target.device == "cpu" and find_int8_graph(model)
-    return OpenVINOBackend(int8 or model, workers, target.device, threads, target.precision)
+    return OpenVINOBackend(model, workers, target.device, threads, target.precision)
+
+
+def _open_tested(name: str, runtime: Runtime, workers: int, threads: int | None) -> Backend:
+    """Return a model of the package on the processor, in the way that its self-test selects."""
+    from isomer.runtime.self_test import select_way
+    from isomer.runtime.ways import Graph, list_ways
+
+    def open_in(way: Way) -> Backend:
+        model = (way.precision == "int8" and graph.int8_path) or name
+        return _open(model, Runtime(way.backend, "cpu", way.precision), workers, threads)
+
+    graph = Graph(name)
+    return open_in(select_way(graph, list_ways(graph, runtime), lambda way: _to_function(open_in(way))))
+
+
+def _to_function(backend: Backend) -> NetworkFunction:
+    return lambda inputs: [backend(**inputs)]
 
 
 class _DeviceBackend(Backend):
     """The network on a device of OpenVINO or ONNX Runtime, with the self-test that all networks have there."""
 
     def __init__(self, model: str | Path | Isomer, target: Runtime, on_cpu: Backend) -> None:
-        from isomer.runtime.network import NetworkFunction, SelfTest
-
-        def to_function(backend: Backend) -> NetworkFunction:
-            return lambda inputs: [backend(**inputs)]
+        from isomer.runtime.self_test import run_on_device
 
         self.stride, self.workers = on_cpu.stride, 1
-        self._run = SelfTest(
-            "the main network", target.device, lambda: to_function(_open(model, target)), lambda: to_function(on_cpu)
+        self._run = run_on_device(
+            "the main network", target.device, lambda: _to_function(_open(model, target)), lambda: _to_function(on_cpu)
         )
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:

@@ -25,7 +25,7 @@ class Runtime:
 
     backend: str = "auto"
     device: str = "auto"
-    precision: str = "int8"
+    precision: str = "auto"
     commercial: bool = False
 
     @classmethod
@@ -38,6 +38,11 @@ class Runtime:
     def device_kind(self) -> str:
         """The device without its number: `cuda` for `cuda:1`."""
         return self.device.partition(":")[0]
+
+    @property
+    def package(self) -> str:
+        """The package that the backend needs; the extra that installs it has the backend's name."""
+        return "onnxruntime" if self.backend == "onnx" else self.backend
 
     def on_cpu(self) -> Runtime:
         """Return the runtime for the processor, with OpenVINO unless ONNX Runtime is asked for or alone installed."""

@@ -1,9 +1,8 @@
-"""Weights that are not in the package: find or download them, check them, and join them with a graph."""
+"""Weights that are not in the package: find or download them, and check them."""
 
 from __future__ import annotations
 
 import hashlib
-import json
 import logging
 import os
 import time
@@ -22,7 +21,6 @@ FOLDER_VARIABLE = "ISOMER_DETECTOR"
 """Environment variable with a folder that has the file; the Hub and the cache are then not used."""
 
 _LOCK_PAUSE = 0.2  # seconds between the checks whether another process has finished its download
-_FLOAT = 1  # ONNX's number for float32
 
 _log = logging.getLogger(__name__)
 
@@ -46,6 +44,12 @@ def fetch_weights(file: HubFile, folder_variable: str | None = FOLDER_VARIABLE) 
     except _FetchError as error:
         use = f"in a folder and set {folder_variable} to that folder" if folder_variable else "and give its path"
         raise InputError(f"{file.repository}: cannot be downloaded {error}, or save {file.url} {use}") from None
+
+
+def is_fetched(file: HubFile) -> bool:
+    """Whether `fetch_weights` finds a file without a download."""
+    folder = os.environ.get(FOLDER_VARIABLE)
+    return any(path.is_file() for path in ([Path(folder, file.name)] if folder else _list_cached_paths(file)))
 
 
 class _FetchError(Exception):
@@ -116,35 +120,3 @@ def _download(file: HubFile, path: Path) -> bytes:
             return content
         part.unlink()
     raise _FetchError("it arrived damaged", "try again")
-
-
-def add_weights(graph: bytes, checkpoint: bytes) -> bytes:
-    """Return an ONNX model with the float32 tensors of a safetensors file, under their names.
-
-    Runtimes read external weights only from the graph's own folder, so neither from the cache nor from a user's.
-    Protocol buffers merge when they are concatenated, which spares the package `onnx`.
-    """
-    start = 8 + int.from_bytes(checkpoint[:8], "little")
-    parts: list[bytes | memoryview] = [graph]
-    for name, entry in json.loads(checkpoint[8:start]).items():
-        if entry.get("dtype") == "F32":
-            begin, end = entry["data_offsets"]
-            # TensorProto: dims = 1, data_type = 2, name = 8, raw_data = 9
-            head = b"".join(_encode_number(1, side) for side in entry["shape"]) + _encode_number(2, _FLOAT)
-            head += _encode_length(8, len(name.encode())) + name.encode() + _encode_length(9, end - begin)
-            for field in (5, 7):  # GraphProto.initializer, in ModelProto.graph
-                head = _encode_length(field, len(head) + end - begin) + head
-            parts += [head, memoryview(checkpoint)[start + begin : start + end]]
-    return b"".join(parts)
-
-
-def _encode_number(field: int, number: int) -> bytes:
-    return bytes([field << 3]) + _encode_varint(number)
-
-
-def _encode_length(field: int, length: int) -> bytes:
-    return bytes([field << 3 | 2]) + _encode_varint(length)
-
-
-def _encode_varint(number: int) -> bytes:
-    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + _encode_varint(number >> 7)

@@ -25,6 +25,13 @@ def processor() -> str:
     return names[0] if names else platform.processor()
 
 
+def describe_processor() -> list[str]:
+    """Return what tells processors apart that may compute differently, for machines that share a home folder."""
+    lines = _CPU_INFO.read_text().splitlines() if _CPU_INFO.is_file() else []
+    features = {line for line in lines if line.startswith(("flags", "Features", "CPU implementer", "CPU part"))}
+    return [platform.machine(), processor(), *sorted(features)]
+
+
 def usable_cores() -> int:
     """Return the number of cores that this process can use, by its affinity and its CPU quota, rounded up."""
     limits = [len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1]

@@ -16,6 +16,8 @@ os.environ["ORT_DISABLE_TELEMETRY"] = "1"
 
 import onnxruntime as ort
 
+from isomer.runtime.cache import create_writable, derive_folder, get_network_folder, prune
+
 ort.disable_telemetry_events()  # for the builds on Windows that ignore the variable
 
 __all__ = ["PROVIDERS", "open_session", "ort"]
@@ -40,14 +42,10 @@ def open_session(
         network: The network.
         device: `cpu`, or a device of `PROVIDERS` such as `cuda:1`.
         threads: Number of threads on the processor; by default one per core.
-        is_float: Whether to skip a graph's rounding to 8 bits. Other devices always do: there it only costs time.
+        is_float: Whether to convert 8-bit weights to floats once, when it opens. Other devices always do.
     """
-    kind = device.partition(":")[0]
-    if kind == "coreml":
+    if device.partition(":")[0] in ("coreml", "directml"):
         return _FixedShapes(network, device)
-    if kind == "directml":
-        with _DIRECTML_LOCK:
-            return _OneAtATime(_create_session(network, device, threads, is_float=True))
     return _create_session(network, device, threads, is_float or device != "cpu")
 
 
@@ -56,8 +54,8 @@ def _create_session(
 ) -> ort.InferenceSession:
     options = ort.SessionOptions()
     options.intra_op_num_threads = threads or 0
-    for entry in ("session.disable_quant_qdq", "session.enable_quant_qdq_cleanup") if is_float else ():
-        options.add_session_config_entry(entry, "1")
+    if is_float:
+        options.add_session_config_entry("session.disable_quant_qdq", "1")
     for name, side in (sides or {}).items():
         options.add_free_dimension_override_by_name(name, side)
     if device == "cpu":
@@ -68,6 +66,11 @@ def _create_session(
     settings = {"device_id": number} if number else {}
     if kind == "coreml":
         settings = {"ModelFormat": "MLProgram"}  # the default format lacks LayerNorm and GELU
+        # ONNX Runtime's own key has neither the weights nor the shapes, so each variant gets a folder.
+        folder = derive_folder(get_network_folder(network, (), "coreml"), (ort.__version__, sides))
+        if folder and create_writable(folder):
+            settings["ModelCacheDirectory"] = str(folder)
+            prune(newest=folder)
     elif kind == "cuda":
         with _PRELOAD_LOCK:  # two threads that redirect the output at once would never restore it
             _preload_cuda()
@@ -78,26 +81,13 @@ def _create_session(
     return session
 
 
-class _OneAtATime:
-    """A session of DirectML."""
-
-    def __init__(self, session: ort.InferenceSession) -> None:
-        self._session = session
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._session, name)
-
-    def run(self, outputs: list[str] | None, inputs: Mapping[str, Any]) -> Any:
-        with _DIRECTML_LOCK:
-            return self._session.run(outputs, inputs)
-
-
 class _FixedShapes:
-    """Sessions of CoreML, one for each shape of the inputs: it leaves nodes with open shapes to the processor."""
+    """One session for each shape of the inputs. With open shapes, CoreML leaves nodes out, and DirectML is slow."""
 
     def __init__(self, network: Path | bytes, device: str) -> None:
         self._described = _create_session(network, "cpu", None, is_float=True)
         self._open = lru_cache(4)(lambda *sides: _create_session(network, device, None, True, dict(sides)))
+        self._lock = _DIRECTML_LOCK if device.startswith("directml") else Lock()
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._described, name)
@@ -105,7 +95,8 @@ class _FixedShapes:
     def run(self, outputs: list[str] | None, inputs: Mapping[str, Any]) -> Any:
         axes = (zip(given.shape, inputs[given.name].shape, strict=True) for given in self._described.get_inputs())
         sides = {name: side for pairs in axes for name, side in pairs if isinstance(name, str)}
-        return self._open(*sides.items()).run(outputs, inputs)
+        with self._lock:
+            return self._open(*sides.items()).run(outputs, inputs)
 
 
 @cache

@@ -144,6 +144,11 @@ def _convert(model: str | Path | Isomer) -> ov.Model:
 
 
 def _choose_number_format(precision: str) -> str:
-    """Return bfloat16 with AMX, unless full precision is asked for; with AVX-512 alone it is slower than float32."""
+    """Return OpenVINO's name of the floats for a user's precision, or for that of a `Way`.
+
+    With AVX-512 alone, bfloat16 is slower than float32 for these networks.
+    """
+    if precision == "float16":
+        return "f16"
     has_amx = _CPU_FLAGS.is_file() and "amx_bf16" in _CPU_FLAGS.read_text()
-    return "bf16" if has_amx and precision != "float" else "f32"
+    return "bf16" if has_amx and precision not in ("float", "float32") else "f32"

@@ -55,6 +55,8 @@ class NetworkSpec:
         size: The network is made for inputs of about `size` x `size` pixels.
         precisions: Number formats in which it is accurate enough.
         quantized: Those of its ONNX files that can compute in 8-bit integers.
+        float32_only: Those that are not accurate enough in any other format.
+        open_shapes: Those whose inputs have so many shapes that one compiled network serves all.
         hub: Where the weights of its graph come from, if they are not in the package.
         caveat: What may limit commercial use although the license does not.
     """
@@ -66,6 +68,8 @@ class NetworkSpec:
     size: int
     precisions: tuple[str, ...] = ("float32",)
     quantized: tuple[str, ...] = ()
+    float32_only: tuple[str, ...] = ()
+    open_shapes: tuple[str, ...] = ()
     hub: HubFile | None = None
     caveat: str = ""
 
@@ -146,6 +150,9 @@ NETWORKS = {
             448,
             ("float32", "bfloat16", "int8"),
             quantized=("sam2_encoder.onnx", "sam2_memory_attention.onnx"),
+            float32_only=("sam2_decoder.onnx",),
+            # For the others, fixed shapes are faster, and OpenVINO 2025.0 computes wrong values without them.
+            open_shapes=("sam2_decoder.onnx",),
         ),
         NetworkSpec(
             "corrections",
