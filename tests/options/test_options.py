@@ -88,7 +88,7 @@ INVALID_VALUES = {
     "flow": {"farneback": "must be dis or raft"},
     "max_step": {"0": "must be 1 to 1024; the default is 4"},
     "key_interval": {"0": "must be 1 or more", "1.5": "must be a whole number"},
-    "precision": {"half": "must be int8 or float"},
+    "precision": {"half": "must be auto, int8 or float"},
     "passes": {"0": "must be 1, 2 or 3", "4": "must be 1, 2 or 3", "two": "must be a whole number"},
     "detail": {"-1": "must be 0 to 1024 pixels", "yes": "must be a whole number"},
     "views": {"3": "must be 1, 2 or 4", "two": "must be a whole number"},

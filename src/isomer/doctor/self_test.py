@@ -67,7 +67,7 @@ def _segment_clip(name: str, device: str = "auto") -> NDArray[np.uint8]:
     from isomer.media.images.files import read_gray
     from isomer.pipeline import segment_video
 
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         # The tracker would hide the errors of the network, which is what the backends run in different ways.
         formats = ["overlay", "probabilities"]
         summary = segment_video(_CLIP, folder, formats=formats, backend=name, device=device, tracking=0)

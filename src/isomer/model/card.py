@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from isomer.errors import InputError, reason
+from isomer.errors import InputError, format_command, reason
 from isomer.model.config import IsomerConfig
 from isomer.weights import NON_COMMERCIAL
 
@@ -50,7 +50,7 @@ def create_card(name: str, config: IsomerConfig, metadata: Mapping[str, str], pa
         "",
         f"Zero-shot video object segmentation with Isomer. Encoders: {config.encoder}. Fusion: {config.fusion}.",
         "",
-        f"    isomer segment clip.mp4 --model {path}",
+        f"    {format_command('isomer', 'segment', 'clip.mp4', '--model', path)}",
         "",
         *_table("Training", training),
         *_table("Scores in validation", scores),

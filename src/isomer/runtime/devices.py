@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 OPENVINO_DEVICES = ("gpu", "npu")
 ONNX_DEVICES = ("cuda", "coreml", "directml")
 
-INSTALL_FOR_CUDA = 'pip uninstall -y onnxruntime; pip install "onnxruntime-gpu[cuda,cudnn]"'
-"""The line that puts every network on an NVIDIA GPU."""
+INSTALL_FOR_CUDA = 'pip uninstall -y onnxruntime; then run: pip install "onnxruntime-gpu[cuda,cudnn]"'
+"""The commands that put every network on an NVIDIA GPU."""
 
 
 @dataclass(frozen=True)

@@ -118,5 +118,5 @@ def _download(file: HubFile, path: Path) -> bytes:
         if (content := _read_checked(part, file)) is not None:
             retry_while_open(lambda: part.replace(path))
             return content
-        part.unlink()
+        retry_while_open(part.unlink)
     raise _FetchError("it arrived damaged", "try again")

@@ -65,7 +65,7 @@ def export_network(network: Isomer, path: str | Path, kind: str, *, processing: 
     check_file(path, kind)
     _, _, any_batch, write, load = FORMATS[kind]
     graph = create_graph(network, processing=processing)
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         temporary = Path(folder) / path.name
         write(graph, temporary)
         return _check_and_publish(graph, temporary, path, load, 3 if any_batch else 1)
@@ -78,7 +78,7 @@ def export_package(checkpoint: Path, path: str | Path) -> float:
     """
     path = Path(path)
     check_file(path, "onnx")
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         temporary = Path(folder) / path.name
         weights = temporary.with_suffix(".safetensors")
         save_model(load_checkpoint(checkpoint), weights, read_metadata(checkpoint), half=True)

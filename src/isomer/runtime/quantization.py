@@ -67,7 +67,7 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
         raise InputError(f"{len(samples)} frames are too few to calibrate on; give a few hundred")
     test_samples = samples[_TEST_INTERVAL - 1 :: _TEST_INTERVAL]
     del samples[_TEST_INTERVAL - 1 :: _TEST_INTERVAL]
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         temporary = Path(folder) / path.name
         float_nodes = [*_FLOAT, *_FLOAT_OF_ENCODER.get(network.config.encoder, [])]
         inputs = [dict(zip(INPUTS, sample, strict=True)) for sample in samples]
