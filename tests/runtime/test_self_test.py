@@ -13,7 +13,7 @@ from isomer.runtime.network import load_network
 from isomer.runtime.probes import compare_samples, create_probe, read_answer, take_samples
 from isomer.runtime.ways import Graph, Way, list_graphs, list_ways
 
-GRAPH = Graph("sam2", "encoder")
+GRAPH = Graph("dinov2")
 OTHER_INPUT = {"image": np.zeros((448, 448, 3), np.uint8)}
 
 
@@ -23,7 +23,7 @@ class Machine:
     def __init__(self):
         self.faults, self.seconds, self.now, self.probed = {}, {}, 0.0, []
 
-    def load(self, _, way, threads):
+    def load(self, _, way, *threads):
         name = way.precision if way.backend == "openvino" else "onnx"
 
         def run(inputs):
@@ -43,7 +43,7 @@ class Machine:
 
     def run(self, precision="auto"):
         """Return the way that a new process uses."""
-        return load_network("sam2", Runtime(device="cpu", precision=precision), "encoder")(OTHER_INPUT)
+        return load_network("dinov2", Runtime(device="cpu", precision=precision))(OTHER_INPUT)
 
 
 @pytest.fixture
@@ -98,12 +98,12 @@ def test_a_faulty_way_is_replaced_with_one_note(arm, caplog, fault, faulty, expe
     arm.faults, arm.seconds = dict.fromkeys(faulty.split(), fault), {"int8": 0.01}
     assert [arm.run(), arm.run()] == [expected] * 2
     (note,) = caplog.messages
-    assert note.startswith("sam2_encoder: fails on this processor (OpenVINO in int8: ")
+    assert note.startswith("dinov2: fails on this processor (OpenVINO in int8: ")
 
 
 def test_a_way_that_fails_for_another_shape_is_replaced(arm, caplog):
     arm.faults = {"int8": "fails for another shape"}
-    run = load_network("sam2", Runtime(device="cpu"), "encoder")
+    run = load_network("dinov2", Runtime(device="cpu"))
     assert [run(OTHER_INPUT), run(OTHER_INPUT)] == ["float16"] * 2
     assert len(caplog.messages) == 1
 
@@ -111,7 +111,7 @@ def test_a_way_that_fails_for_another_shape_is_replaced(arm, caplog):
 def test_without_a_working_way_the_error_names_the_other_backend(arm, monkeypatch):
     monkeypatch.setattr(ways, "find_spec", lambda name: None)
     arm.faults = dict.fromkeys(["int8", "float16", "float32"], "wrong")
-    with pytest.raises(InputError, match=r"^sam2_encoder: fails on this processor \(.*% off\); .*install .*\[onnx\]"):
+    with pytest.raises(InputError, match=r"^dinov2: fails on this processor \(.*% off\); .*install .*\[onnx\]"):
         arm.run()
 
 
@@ -129,7 +129,7 @@ def test_the_doctor_notices_a_way_that_has_become_wrong(arm, monkeypatch):
     arm.faults = {"int8": "wrong"}
     result = check_networks()
     assert result.state is CheckState.wrong
-    assert result.message.startswith("sam2_encoder: its results are ")
+    assert result.message.startswith("dinov2: its results are ")
 
 
 def test_open_shapes_give_way_to_fixed_ones_before_another_backend():

@@ -11,7 +11,7 @@ from isomer.runtime.devices import Runtime
 from isomer.weights import NETWORKS
 
 _BACKENDS = {"openvino": "OpenVINO", "onnx": "ONNX Runtime"}
-_HALF_FORMATS = {"BF16": "bfloat16", "FP16": "float16"}  # by OpenVINO's names
+_NO_FLOAT16 = ("sam2_encoder",)  # graphs whose results on Arm are a quarter off in it, far more than in integers
 
 
 class Graph(NamedTuple):
@@ -101,8 +101,10 @@ def _list_precisions(graph: Graph, runtime: Runtime, backend: str) -> list[str]:
 
     # With PyTorch as the backend, results are the reference for the others.
     integers = ["int8"] if graph.int8_path and runtime.backend != "torch" else []
-    half, capabilities = "BF16" if _is_x86() else "FP16", core().get_property("CPU", "OPTIMIZATION_CAPABILITIES")
-    return [*integers, *([_HALF_FORMATS[half]] if graph.allows_half and half in capabilities else []), "float32"]
+    half, capability = ("bfloat16", "BF16") if _is_x86() else ("float16", "FP16")
+    is_exact = graph.allows_half and (_is_x86() or str(graph) not in _NO_FLOAT16)
+    has_half = is_exact and capability in core().get_property("CPU", "OPTIMIZATION_CAPABILITIES")
+    return [*integers, *[half] * has_half, "float32"]
 
 
 def _is_x86() -> bool:
