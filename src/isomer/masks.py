@@ -57,10 +57,12 @@ def find_outline(mask: Mask) -> NDArray[np.uint8]:
 def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
     count, labels = cv2.connectedComponents(mask.view(np.uint8))
-    if count == 2 and (mask & by).any():  # the usual case
-        return np.array(mask)
+    common = mask & by
+    common[1:] &= ~common[:-1]  # for speed: a pixel has the label of the one above it
     is_touched = np.zeros(count, bool)
-    is_touched[labels[mask & by]] = True
+    is_touched[labels.take(np.flatnonzero(common))] = True
+    if is_touched[1:].all():  # the usual case
+        return np.array(mask)
     return is_touched.take(np.asarray(labels, np.intp))
 
 
