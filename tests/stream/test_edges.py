@@ -163,7 +163,7 @@ def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_r
     image, disc = draw_disc(200, 320)
     refiner, calls = EdgeRefiner("refined"), []
     network = refiner._network
-    refiner._network = lambda inputs: calls.append(None) or network(inputs)
+    refiner._network = lambda inputs: calls.append(len(inputs["tiles"])) or network(inputs)
     errors, runs = [], []
     for refine_frame in refiner, refiner.start_video():
         calls.clear()
@@ -174,7 +174,7 @@ def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_r
             errors[-1] += np.abs(
                 refine_frame(Frame(index, moved, 0, ""), coarsen(truth)).alpha_values() - 255 * truth
             ).sum()
-        runs.append(len(calls))
+        runs.append(sum(calls))
     assert runs[1] <= max_runs * runs[0]
     outline = 12 * 2 * np.pi * (200 // 3)
     assert (errors[1] - errors[0]) / 255 / outline < 0.03  # pixels; an outline that stood still would be off by 0.17
@@ -234,6 +234,17 @@ def test_pixels_are_computed_as_in_the_training() -> None:
     expected = enlarge(torch.from_numpy(outputs)[None], torch.from_numpy(image)[None])[0, 0].clamp(0, 1)
     actual = _enlarge(_Grid(2, *outputs, np.zeros((1, 1), np.uint8)), RGBImage(image))
     np.testing.assert_allclose(actual / 255, expected, atol=0.035)  # a haze of 0.03 is removed
+
+
+@pytest.mark.parametrize(("cell", "size"), [(1, (37, 50)), (2, (70, 96)), (3, (69, 99))])
+def test_pixels_get_the_detail_of_luma_up_to_the_borders(cell: int, size: tuple[int, int]) -> None:
+    rng, (rows, columns) = np.random.default_rng(0), np.divide(size, cell).astype(int)
+    image = RGBImage(np.dstack([rng.integers(0, 256, size, np.uint8)] * 3))
+    outputs = np.float32([rng.uniform(0.2, 0.8, (rows, columns)), rng.uniform(-0.1, 0.1, (rows, columns))])
+    alpha, slope, smooth = (cv2.resize(np.float32(x), image.size) for x in (*outputs, image.luma((columns, rows))))
+    expected = (alpha + 4 * slope * (image.planes[0][..., 0] - smooth) / 255 - 0.03) / 0.94
+    actual = _enlarge(_Grid(cell, *outputs, np.zeros((1, 1), np.uint8)), image)
+    np.testing.assert_allclose(actual, 255 * expected.clip(0, 1), atol=0.6)
 
 
 def test_each_point_of_the_outline_lies_well_inside_a_tile() -> None:

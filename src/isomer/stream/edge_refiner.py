@@ -35,7 +35,8 @@ from isomer.system.timing import timed
 
 _GRID = 384  # the first grid has about this many cells squared; a coarser one loses the limbs of small objects
 _MARGIN = 8  # cells between the outline and the border of its tile, at least
-_BATCH = 2  # tiles per network call
+# Tiles per network call. Each size is compiled on its own; a tile takes a fifth less time in the largest.
+_BATCH_SIZES = (8, 2)
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
@@ -112,7 +113,8 @@ class EdgeRefiner:
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
         if self._edges != "map":
-            self._network(_create_batch())
+            for size in _BATCH_SIZES:
+                self._network(_create_batch(size))
 
     @cached_property
     def _network(self) -> NetworkFunction:
@@ -165,14 +167,17 @@ class EdgeRefiner:
         alpha, slope = np.divide(sums, total, out=sums)
         if self._is_tracked:  # wisps that do not touch the tracker's objects are lines of the background
             is_seen = alpha[inner] > _HAZE
-            sums[:, inner[0], inner[1]][:, is_seen & ~touched_regions(is_seen, rough > 127)] = 0
+            is_wisp = is_seen & ~touched_regions(is_seen, rough > 127)
+            wisps = np.divmod(np.flatnonzero(is_wisp), columns)  # NumPy is far slower with a mask as the index
+            alpha[inner][wisps] = slope[inner][wisps] = 0
         if is_first:
             memory.keep(inputs, alpha)
         return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
 
     def _compute_tiles(self, inputs: Image, last: Image | None, windows: list[Window]) -> Iterator[Tile]:
-        for start in range(0, len(windows), _BATCH):
-            some, batch = windows[start : start + _BATCH], _create_batch()
+        while windows:
+            size = next((size for size in _BATCH_SIZES if size <= len(windows) + 1), _BATCH_SIZES[-1])
+            some, windows, batch = windows[:size], windows[size:], _create_batch(size)
             batch["tiles"][: len(some)] = [inputs[window] for window in some]
             if last is not None:
                 batch["last"][: len(some)] = [last[window] for window in some]
@@ -194,8 +199,8 @@ def _load(runtime: Runtime, is_tracked: bool) -> NetworkFunction:
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network
 
 
-def _create_batch() -> Inputs:
-    return {name: np.zeros((_BATCH, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
+def _create_batch(size: int) -> Inputs:
+    return {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
 
 
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
@@ -227,15 +232,17 @@ def _place_tiles(outline: Image) -> Iterator[Window]:
 @timed("upsample")
 def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
     """Return alpha times 255 at the size of the image: that of the cells, plus their slope times the detail of luma."""
+    if grid.cell == 1:  # the cells have all detail
+        return _to_levels(grid.alpha, grid.slope, 0)
     (width, height), (rows, columns), side = image.size, grid.alpha.shape, _BLOCK * grid.cell
     down, across = -(-height // side), -(-width // side)  # blocks
 
-    def pad(values: NDArray[Any], scale: int) -> NDArray[Any]:
-        bottom, right = down * scale - values.shape[0], across * scale - values.shape[1]
+    def pad(values: NDArray[Any]) -> NDArray[Any]:
+        bottom, right = down * _BLOCK - rows, across * _BLOCK - columns
         return cv2.copyMakeBorder(values, 0, bottom, 0, right, cv2.BORDER_REPLICATE)
 
-    mask = pad((grid.alpha > 0.5) * np.uint8(255), _BLOCK)
-    is_soft = pad(cv2.inRange(grid.alpha, (_HAZE,), (1 - _HAZE,)), _BLOCK) | find_outline(mask > 0)
+    mask = pad((grid.alpha > 0.5) * np.uint8(255))
+    is_soft = pad(cv2.inRange(grid.alpha, (_HAZE,), (1 - _HAZE,))) | find_outline(mask > 0)
     y, x = np.nonzero(max_pool(cv2.dilate(is_soft, _NEIGHBORS), _BLOCK))
     result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
     if len(y):
@@ -245,13 +252,26 @@ def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
         alpha, slope, smooth = (
             plane.take(cells).astype(np.float32) @ _bilinear_weights(grid.cell) for plane in (*grid[1:3], means)
         )
-        slope *= pad(luma, side).reshape(down, side, across, side)[y, :, x].reshape(len(y), -1) - smooth
-        scale = 255 / (1 - 2 * _HAZE)
-        soft = cv2.addWeighted(
-            alpha, scale, slope, scale * SLOPE_UNIT / (white - black), -scale * _HAZE, dtype=cv2.CV_8U
-        )
+        slope *= _take_blocks(luma, y, x, side) - smooth
+        soft = _to_levels(alpha, slope, SLOPE_UNIT / (white - black))
         result.reshape(down, side, across, side)[y, :, x] = soft.reshape(-1, side, side)
     return np.ascontiguousarray(result[:height, :width], np.uint8)
+
+
+def _take_blocks(plane: Image, y: NDArray[np.intp], x: NDArray[np.intp], side: int) -> Image:
+    """Return the pixels of blocks, [n, side * side]; the last row and column of the plane continue outside."""
+    if missing := -plane.shape[1] % side:  # the usual widths need no copy
+        plane = np.asarray(cv2.copyMakeBorder(plane, 0, 0, 0, missing, cv2.BORDER_REPLICATE), np.uint8)
+    rows = np.minimum(side * y[:, None] + np.arange(side), len(plane) - 1)
+    pixels: Image = plane.reshape(-1, side).take(rows * (plane.shape[1] // side) + x[:, None], 0)
+    return pixels.reshape(len(y), -1)
+
+
+def _to_levels(alpha: NDArray[np.float32], detail: NDArray[np.float32], weight: float) -> Image:
+    """Return 255 times the sum of alpha and its weighted detail, without the haze."""
+    scale = 255 / (1 - 2 * _HAZE)
+    levels = cv2.addWeighted(alpha, scale, detail, scale * weight, -scale * _HAZE, dtype=cv2.CV_8U)
+    return np.asarray(levels, np.uint8)
 
 
 def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
