@@ -14,7 +14,7 @@ import re
 import shutil
 import time
 import zlib
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import metadata
@@ -34,6 +34,8 @@ _CHECKSUMS = "checksums.txt"
 _PRUNABLE = re.compile(r"(openvino|onnx|coreml)(-[0-9a-f]+)+")
 _TEMPORARY = re.compile(r"\.[0-9a-f]{32}")
 _MAX_WRITING = 3600  # seconds after which an unfinished entry is that of a killed process
+_CHUNK = 2**18  # bytes of a file that are read at once, so that they stay in the processor's cache
+_PACKAGE = Path(__file__).parents[1]
 
 _log = logging.getLogger(__name__)
 
@@ -146,12 +148,19 @@ def _name_temporary(folder: Path) -> Path:
 def _list_checksums(folder: Path) -> bytes:
     """List the CRC-32 of each file, which finds accidental damage several times as fast as a hash."""
     files = sorted(file for file in folder.glob("[!.]*") if file.name != _CHECKSUMS)
-    return "".join(f"{zlib.crc32(file.read_bytes()):08x} {file.name}\n" for file in files).encode()
+    return "".join(f"{_compute_crc(file):08x} {file.name}\n" for file in files).encode()
+
+
+def _compute_crc(file: Path) -> int:
+    checksum = 0
+    for chunk in _read_chunks(file):
+        checksum = zlib.crc32(chunk, checksum)
+    return checksum
 
 
 def _key(weights: Path | bytes, packages: Sequence[str]) -> str:
     """Hash all that affects the cached files: weights, code of the network, versions of the packages."""
-    digest = hashlib.sha256(" ".join(f"{name}=={metadata.version(name)}" for name in packages).encode())
+    digest = hashlib.sha256(" ".join(f"{name}=={_get_version(name)}" for name in packages).encode())
     digest.update(_code())
     if isinstance(weights, bytes):
         digest.update(weights)
@@ -159,14 +168,31 @@ def _key(weights: Path | bytes, packages: Sequence[str]) -> str:
     # A graph can have its weights in a file beside it.
     beside = {".xml": ".bin", ".onnx": ".safetensors"}.get(weights.suffix)
     for file in (weights, *([weights.with_suffix(beside)] if beside else [])):
-        digest.update(file.read_bytes() if file.is_file() else b"")
+        if file.is_file():
+            digest.update(_hash_own_file(file) if file.is_relative_to(_PACKAGE) else _hash_file(file))
     return digest.hexdigest()[:32]
+
+
+def _hash_file(file: Path) -> bytes:
+    digest = hashlib.sha256()
+    for chunk in _read_chunks(file):
+        digest.update(chunk)
+    return digest.digest()
+
+
+# The installation stays as it is while a process runs, but a user's checkpoint may be replaced.
+_hash_own_file, _get_version = cache(_hash_file), cache(metadata.version)
+
+
+def _read_chunks(file: Path) -> Iterator[bytes]:
+    with file.open("rb") as stream:
+        while chunk := stream.read(_CHUNK):
+            yield chunk
 
 
 @cache
 def _code() -> bytes:
     digest = hashlib.sha256()
-    home = Path(__file__).parents[1]
-    for file in (*sorted((home / "model").rglob("*.py")), *sorted((home / "runtime").rglob("*.py"))):
-        digest.update(hashlib.sha256(file.read_bytes()).digest())
+    for file in (*sorted((_PACKAGE / "model").rglob("*.py")), *sorted((_PACKAGE / "runtime").rglob("*.py"))):
+        digest.update(_hash_file(file))
     return digest.digest()
