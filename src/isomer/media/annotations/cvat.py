@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import math
 import re
 from bisect import bisect_left
@@ -9,7 +10,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 from xml.etree.ElementTree import Element
-from xml.sax.saxutils import escape
 
 import numpy as np
 from numpy.typing import NDArray
@@ -177,7 +177,7 @@ class CVATWriter(AnnotationWriter):
     def _parts(self) -> Iterator[str]:
         width, height = self._source.size
         yield '<?xml version="1.0" encoding="utf-8"?>\n<annotations>\n<version>1.1</version>\n<meta>\n<task>\n'
-        name = escape(_NOT_XML.sub("?", as_text(self._source.path.name)))
+        name = html.escape(_NOT_XML.sub("?", as_text(self._source.path.name)), quote=False)
         yield f"<name>{name}</name>\n<size>{self._frame_count}</size>\n"
         yield f"<mode>interpolation</mode>\n{self._frame_range()}"
         label = "<label><name>{}</name><type>polygon</type><attributes></attributes></label>"
