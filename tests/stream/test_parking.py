@@ -1,12 +1,19 @@
 """Large frames wait for their maps outside the memory."""
 
 import errno
+import math
 import tracemalloc
+from contextlib import closing
 
 import cv2
 import numpy as np
+import pytest
 
 from isomer import Segmenter
+from isomer.media import Frame
+from isomer.media.images.decoded import YUVImage
+from isomer.media.images.yuv import Coding, to_planes
+from isomer.stream.parking import FrameParking
 from isomer.synthetic.car_scene import draw_scene
 
 IMAGE, MASK = draw_scene(np.random.default_rng(0), (428, 240)).render(0)
@@ -35,3 +42,38 @@ def test_a_full_disk_changes_no_result(monkeypatch):
     expected = [frame.probability for frame in segmenter(images)]
     monkeypatch.setattr("isomer.stream.parking.TemporaryFile", refuse)
     assert np.array_equal([frame.probability for frame in segmenter(images)], expected)
+
+
+@pytest.mark.parametrize(
+    ("size", "in_planes"),
+    [((3840, 2160), True), ((2160, 4096), True), ((2704, 1560), True), ((2801, 1571), False)],
+)
+def test_the_tracker_gets_the_pixels_of_1080p_in_as_many_bytes(size, in_planes):
+    stripes = np.uint8([(200, 160, 140), (80, 40, 20)])[np.arange(size[0]) // 4 % 2]
+    image = np.tile(stripes, (size[1], 1, 1))
+    frame = Frame(0, YUVImage(to_planes(image), Coding()) if in_planes else image, 0, "")
+    with closing(FrameParking(384, is_tracked=True)) as parking:
+        small = parking.park(frame)
+        assert np.array_equal(parking.fetch(small).image, frame.image)
+    assert math.prod(small.size) >= 1920 * 1080
+    assert sum(plane.nbytes for plane in small.decoded.planes) < 1.01 * 1920 * 1080 * 1.5
+    assert small.size[0] / small.size[1] == pytest.approx(size[0] / size[1], rel=0.002)
+    expected = cv2.resize(image[:2], (small.size[0], 1), interpolation=cv2.INTER_AREA)
+    assert np.abs(small.image[500].astype(int) - expected).mean() < 8  # flat gray would be off by 40 or more
+
+
+@pytest.mark.parametrize(("quality", "size"), [("default", (1920, 1080)), ("fast", (960, 540))])
+def test_only_the_tracker_reads_4k_at_1080p(color_network, monkeypatch, quality, size):
+    def park(parking, frame):
+        small = park_frame(parking, frame)
+        sizes.add(small.size)
+        return small
+
+    sizes, park_frame = set(), FrameParking.park
+    monkeypatch.setattr(FrameParking, "park", park)
+    image = np.full((2160, 3840, 3), 128, np.uint8)
+    image[600:1500, 1000:2200] = 220, 30, 30
+    for frame in Segmenter(quality=quality, edges="map")([image, np.roll(image, 16, 1)]):
+        assert frame.size == (3840, 2160)
+        assert frame.mask()[700:1400, 1100:2100].all()
+    assert sizes == {size}

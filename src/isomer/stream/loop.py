@@ -87,7 +87,8 @@ class _VideoState(Stages):
         self._parking: FrameParking | None = None
         if pixels > LARGE_FRAME and not task.is_live:
             if isinstance(self._preset.flow, str):
-                self._parking = self.enter_context(closing(FrameParking(self._preset.size)))
+                parking = FrameParking(self._preset.size, is_tracked=networks.sam is not None)
+                self._parking = self.enter_context(closing(parking))
             else:  # the estimators of users may need all pixels
                 self.ahead = 0
 
