@@ -2,9 +2,9 @@
 
     python benchmarks/floors.py DATA [--qualities NAME ...] [--sets NAME ...] [--against COMMAND] [--outputs FOLDER]
 
-DATA has the folders `whole`, `everyday`, `davis-dev` and `alpha`. A score holds if it is worse than its floor by at
-most 0.5, or by 3 in *flawed*. With `--against`, the command of an installation of version 0.4.0, the two limits on
-processor time are checked too, as the set `time`. The exit code is 1 if a floor or a limit is broken.
+DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train` and `alpha`. A score holds if it is worse
+than its floor by at most 0.5, or by 3 in *flawed*. With `--against`, the command of an installation of version 0.5.0,
+the limits on processor time are checked too, as the set `time`. The exit code is 1 if a floor or a limit is broken.
 """
 
 from __future__ import annotations
@@ -57,13 +57,18 @@ FLOORS = {
 }
 """Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""
 
-TIME_LIMITS = {"default": 3.0, "fast": 1.0}
-"""Processor time as a multiple of that of 0.4.0: the default on `whole`, `fast` for the presenter over a photograph."""
+TIME_LIMITS = {
+    "default": {"whole": 0.8, "presenter": 0.8},
+    "best": {"whole": 1.0},
+    "fast": {"presenter": 1.0},
+}
+"""Processor time as a multiple of that of 0.5.0, by quality and job. The presenter is in HD, over a photograph."""
 
 _FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
 _HIGHER_IS_BETTER = ("J", "J&F")
 _TOLERANCE, _FLAWED_TOLERANCE = 0.5, 3.0  # points
-_PRESENTER, _PRESENTER_FRAMES, _PRESENTER_PAIRS = Path("everyday", "talk-plants.mp4"), 288, 3
+_PRESENTER_FRAMES, _PRESENTER_PAIRS = 288, 3
+_PATHS = {"davis-train": "video/davis-train", "presenter": "everyday/talk-plants.mp4"}  # in DATA, if not the name
 
 
 class Check(NamedTuple):
@@ -119,6 +124,7 @@ SETS: dict[str, Callable[[Path, list[str], Path], dict[str, float]]] = {
     "whole": score_whole,
     "everyday": score_everyday,
     "davis-dev": score_davis,
+    "davis-train": score_davis,
     "alpha": score_alpha,
 }
 """Functions from the folder of a set, options and a folder for outputs to the scores by measure."""
@@ -130,30 +136,30 @@ def _warm_up(program: Sequence[str], video: Path, options: Sequence[str]) -> Non
         whole.segment(video, Path(folder, "mattes"), [*options, "--end", "2"], program)
 
 
-def time_whole(data: Path, other: Sequence[str], outputs: Path) -> float:
-    """Return the processor time of the default on `whole`, as a multiple of that of another program."""
-    programs = {outputs / "default" / "whole": speed.ISOMER, outputs / "against" / "whole": other}
-    seconds = dict.fromkeys(programs, 0.0)
-    for video in whole.find_videos(data / "whole"):
+def time_whole(videos: Path, quality: str, other: Sequence[str], outputs: Path) -> float:
+    """Return the processor time for the videos of `whole`, as a multiple of that of another program."""
+    programs = {outputs / "whole": speed.ISOMER, outputs / "against": other}
+    seconds, options = dict.fromkeys(programs, 0.0), QUALITIES[quality]
+    for video in whole.find_videos(videos):
         # The speed of a machine varies, so a time counts only beside that of the other program from the same minutes.
         is_paired = all((folder / f"{video.stem}.json").exists() for folder in programs)
         for folder, program in programs.items():
             if not is_paired:
                 shutil.rmtree(folder / video.stem, ignore_errors=True)
-                _warm_up(program, video, [])
-            run = whole.segment(video, folder / video.stem, [], program)
+                _warm_up(program, video, options)
+            run = whole.segment(video, folder / video.stem, options, program)
             assert run is not None
             seconds[folder] += run.cpu_seconds
     ours, theirs = seconds.values()
     return ours / theirs
 
 
-def time_presenter(data: Path, other: Sequence[str], outputs: Path) -> float:
-    """Return the processor time of the job `fast` of `speed.py`, as a multiple of that of another program."""
-    job = speed.JOBS["fast"]
+def time_presenter(clip: Path, quality: str, other: Sequence[str], outputs: Path) -> float:
+    """Return the processor time of the job `background` of `speed.py`, as a multiple of that of another program."""
+    job = speed.JOBS["background"]._replace(quality=quality)
     with tempfile.TemporaryDirectory() as folder:
         video, photo = Path(folder, "presenter.mp4"), Path(folder, "photo.jpg")
-        speed.join_clips([data / _PRESENTER], _PRESENTER_FRAMES, job.size, video)
+        speed.join_clips([clip], _PRESENTER_FRAMES, job.size, video)
         cv2.imwrite(str(photo), next(whole.read_images(video)))  # the time does not depend on what it shows
         arguments = speed.job_arguments(job, {"video": video, "photo": photo, "out": Path(folder, "out")})
         commands = [[*program, *arguments] for program in (speed.ISOMER, other)]
@@ -163,18 +169,30 @@ def time_presenter(data: Path, other: Sequence[str], outputs: Path) -> float:
     return median(ours / theirs for ours, theirs in pairs)
 
 
+TIMED_JOBS: dict[str, Callable[[Path, str, Sequence[str], Path], float]] = {
+    "whole": time_whole,
+    "presenter": time_presenter,
+}
+"""Functions from the input of a job, a quality, another program and a folder for outputs to the ratio of the times."""
+
+
+def _locate(data: Path, name: str) -> Path:
+    return data / _PATHS.get(name, name)
+
+
 def run_checks(
     data: Path, qualities: Sequence[str], sets: Sequence[str], other: Sequence[str], outputs: Path
 ) -> Iterator[Check]:
     """Measure, and yield each check as soon as its value is known."""
     for quality in qualities:
-        if "time" in sets and quality in TIME_LIMITS:  # first, because `whole` can then reuse its mattes
-            ratio = (time_whole if quality == "default" else time_presenter)(data, other, outputs)
-            yield Check(quality, "time", "times the other version", ratio, TIME_LIMITS[quality], 0.0)
+        if "time" in sets:  # first, because `whole` can then reuse its mattes
+            for name, limit in TIME_LIMITS[quality].items():
+                ratio = TIMED_JOBS[name](_locate(data, name), quality, other, outputs / quality)
+                yield Check(quality, name, "times the other version", ratio, limit, 0.0)
         for name, floors in FLOORS[quality].items():
             if name in sets:
                 options = QUALITIES[quality] + _FURTHER_OPTIONS.get((quality, name), [])
-                scores = SETS[name](data / name, options, outputs / quality / name)
+                scores = SETS[name](_locate(data, name), options, outputs / quality / name)
                 for measure, floor in floors.items():
                     tolerance = _FLAWED_TOLERANCE if measure == "flawed" else _TOLERANCE
                     yield Check(quality, name, measure, scores[measure], floor, tolerance)
@@ -182,18 +200,18 @@ def run_checks(
 
 def check_input(data: Path, qualities: Sequence[str], sets: Sequence[str], other: Sequence[str]) -> None:
     """Raise `InputError` for what is missing, before hours of measuring."""
-    paths = [Path(name) for name in sets if any(name in FLOORS[quality] for quality in qualities)]
+    names = [name for name in sets if any(name in FLOORS[quality] for quality in qualities)]
     if "time" in sets:
         if not other or not shutil.which(other[0]):
             raise InputError(
-                "--against: no such command; give that of an installation of 0.4.0, such as old/bin/isomer"
+                "--against: no such command; give that of an installation of 0.5.0, such as old/bin/isomer"
             )
-        paths += [path for quality, path in (("default", Path("whole")), ("fast", _PRESENTER)) if quality in qualities]
-    if not paths:
+        names += [name for quality in qualities for name in TIME_LIMITS[quality]]
+    if not names:
         raise InputError(f"--sets: no floors there for {', '.join(qualities)}; choose other sets or qualities")
-    for path in paths:
-        if not (data / path).exists():
-            raise InputError(f"{data / path}: not found; give a folder with it, or choose other --sets")
+    for name in names:
+        if not (path := _locate(data, name)).exists():
+            raise InputError(f"{path}: not found; give a folder with it, or choose other --sets")
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -202,9 +220,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.add_argument("data", type=Path, help="folder of the sets")
     parser.add_argument("--qualities", nargs="+", choices=QUALITIES, default=list(QUALITIES), help="check only these")
     parser.add_argument("--sets", nargs="+", choices=[*SETS, "time"], help="check only these")
-    parser.add_argument("--against", type=shlex.split, default=[], metavar="COMMAND", help="`isomer` of version 0.4.0")
+    parser.add_argument("--against", type=shlex.split, default=[], metavar="COMMAND", help="`isomer` of version 0.5.0")
     parser.add_argument(
-        "--outputs", type=Path, metavar="FOLDER", help="keep those of `whole` and `davis-dev` here, and reuse them"
+        "--outputs", type=Path, metavar="FOLDER", help="keep those of `whole` and DAVIS here, and reuse them"
     )
     arguments = parser.parse_args(argv)
     sets = arguments.sets or [*SETS, *(["time"] if arguments.against else [])]

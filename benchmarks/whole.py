@@ -24,8 +24,8 @@ import json
 import shlex
 import sys
 import tempfile
-from collections.abc import Iterator, Sequence
-from itertools import islice, pairwise
+from collections.abc import Container, Iterator, Sequence
+from itertools import pairwise
 from pathlib import Path
 from statistics import fmean
 from typing import Any, NamedTuple
@@ -116,6 +116,14 @@ def read_images(video: Path) -> Iterator[Image]:
         yield image
 
 
+def find_mattes(video: Path, mattes: Path) -> list[Path]:
+    """Return the files of a video's mattes in a folder, in the order of the frames."""
+    paths, sizes = sorted(mattes.rglob("*.png")), [image.shape[:2] for image in read_images(video)]
+    if len(paths) != len(sizes) or len(sizes) < 2 or read_gray(paths[0]).shape != sizes[0]:
+        raise InputError(f"{mattes}: must have one matte of the same size for each frame of {video}; remove the folder")
+    return paths
+
+
 def measure_thickness(region: Mask) -> float:
     """Return the diameter of the largest disk in a mask, as a fraction of the diagonal."""
     distances = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, 3)
@@ -152,10 +160,7 @@ def find_pops(video: Path, masks: Sequence[Mask]) -> Iterator[Difference]:
 
 def score(video: Path, mattes: Path) -> tuple[Scores, Image]:
     """Return the scores of the mattes of a video, and its row of the sheet."""
-    masks = [read_gray(path) > 127 for path in sorted(mattes.rglob("*.png"))]
-    sizes = [image.shape[:2] for image in read_images(video)]
-    if [mask.shape for mask in masks] != sizes or len(sizes) < 2:
-        raise InputError(f"{mattes}: must have one matte of the same size for each frame of {video}; remove the folder")
+    masks = [read_gray(path) > 127 for path in find_mattes(video, mattes)]
     j, errors = zip(*compare_with_truth(video, masks), strict=True)
     pops = list(find_pops(video, masks))
     flawed = fmean(error.thickness > _FLAW for error in errors)
@@ -177,16 +182,33 @@ def average(scores: Sequence[Scores]) -> Scores:
     return Scores(*map(fmean, zip(*scores, strict=True)))
 
 
-def draw_composites(video: Path, mattes: Path, photo: Image) -> Image:
-    """Return a sheet with every tenth frame of a video over a photograph."""
-    frames = enumerate(zip(read_images(video), sorted(mattes.rglob("*.png")), strict=True))
-    tiles = []
-    for index, (image, path) in islice(frames, 0, None, _COMPOSITE_STEP):
-        alpha = read_gray(path)[..., None] / 255
-        composite = alpha * image + (1 - alpha) * cv2.resize(photo, image.shape[1::-1], interpolation=cv2.INTER_AREA)
-        tiles.append(_label(_shrink(composite.round().astype(np.uint8)), str(index)))
+def read_photo(path: Path) -> Image:
+    """Return the image in a file."""
+    return cv2.cvtColor(read_image(path), cv2.COLOR_RGB2BGR)
+
+
+def draw_composites(
+    video: Path, mattes: Path, photo: Image, indices: Container[int], size: tuple[int, int] = _TILE
+) -> Iterator[Image]:
+    """Yield some frames of a video over a photograph, numbered and resized to fit a size of (width, height)."""
+    for index, (image, path) in enumerate(zip(read_images(video), find_mattes(video, mattes), strict=True)):
+        if index in indices:
+            alpha = read_gray(path)[..., None] / 255
+            background = cv2.resize(photo, image.shape[1::-1], interpolation=cv2.INTER_AREA)
+            composite = alpha * image + (1 - alpha) * background
+            yield _label(_fit(composite.round().astype(np.uint8), size), str(index))
+
+
+def arrange_tiles(tiles: Sequence[Image]) -> Image:
+    """Return a sheet with images of one size, row by row."""
     columns = _SHEET_WIDTH // tiles[0].shape[1]
     return _stack([np.hstack(tiles[start : start + columns]) for start in range(0, len(tiles), columns)])
+
+
+def write_image(path: Path, image: Image) -> None:
+    """Write an image in the format of the path's suffix."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(cv2.imencode(path.suffix, image)[1].tobytes())
 
 
 def _thickest(differences: Sequence[Difference], count: int) -> list[Difference]:
@@ -198,11 +220,11 @@ def _tint(image: Image, mask: Mask, difference: Difference) -> Image:
     tinted = np.where(mask[..., None], image, image // 3)
     for pixels, color in (difference.missing, _BLUE), (difference.extra, _RED):
         tinted[pixels] = 0.4 * image[pixels] + 0.6 * np.array(color)
-    return _shrink(tinted)
+    return _fit(tinted, _TILE)
 
 
-def _shrink(image: Image) -> Image:
-    scale = min(_TILE[0] / image.shape[1], _TILE[1] / image.shape[0])
+def _fit(image: Image, size: tuple[int, int]) -> Image:
+    scale = min(size[0] / image.shape[1], size[1] / image.shape[0])
     return cv2.resize(image, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
 
 
@@ -221,11 +243,6 @@ def _stack(rows: Sequence[Image]) -> Image:
     return np.vstack([_pad(row, width) for row in rows])
 
 
-def _write(path: Path, image: Image) -> None:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(cv2.imencode(path.suffix, image)[1].tobytes())
-
-
 def _print_row(name: str, scores: Scores, clean: str, runs: Sequence[CommandRun | None]) -> None:
     """Print scores, mean processor time and highest peak of memory; the last two only if all runs were measured."""
     measured, cost = [run for run in runs if run], " | "
@@ -241,7 +258,7 @@ def measure_videos(arguments: argparse.Namespace, options: Sequence[str], folder
         raise InputError("--composites and --photo: one needs the other; give both")
     if arguments.sheet and not cv2.haveImageWriter(str(arguments.sheet)):
         raise InputError(f"{arguments.sheet}: not the name of an image; end it with .jpg or .png")
-    photo = cv2.cvtColor(read_image(arguments.photo), cv2.COLOR_RGB2BGR) if arguments.photo else None
+    photo = read_photo(arguments.photo) if arguments.photo else None
 
     print("| video | J | flawed | pops | clean | processor s | peak MB |\n|" + " --- |" * 7, flush=True)
     runs, all_scores, rows = [], [], []
@@ -253,11 +270,12 @@ def measure_videos(arguments: argparse.Namespace, options: Sequence[str], folder
         rows.append(row)
         _print_row(video.stem, scores, "yes" if scores.is_clean else "", runs[-1:])
         if photo is not None:
-            _write(arguments.composites / f"{video.stem}.jpg", draw_composites(video, mattes, photo))
+            tiles = list(draw_composites(video, mattes, photo, range(0, sys.maxsize, _COMPOSITE_STEP)))
+            write_image(arguments.composites / f"{video.stem}.jpg", arrange_tiles(tiles))
     clean = f"{sum(scores.is_clean for scores in all_scores)} of {len(videos)}"
     _print_row("**all**", average(all_scores), clean, runs)
     if arguments.sheet:
-        _write(arguments.sheet, _stack(rows))
+        write_image(arguments.sheet, _stack(rows))
 
 
 def main(argv: Sequence[str] | None = None) -> int:

@@ -1,9 +1,10 @@
-"""The scripts benchmarks/whole.py and benchmarks/floors.py."""
+"""The scripts whole.py, floors.py and sheets.py in benchmarks."""
 
 from __future__ import annotations
 
 import os
 import shlex
+import shutil
 import sys
 from pathlib import Path
 
@@ -11,6 +12,7 @@ import cv2
 import floors
 import numpy as np
 import pytest
+import sheets
 import speed
 import whole
 
@@ -83,6 +85,31 @@ def test_kept_mattes_are_scored_and_drawn(tmp_path, capsys) -> None:
     assert composites[200, 250] == pytest.approx((0, 200, 0), abs=4)
 
 
+@pytest.mark.parametrize(
+    ("options", "runs", "color"),
+    [("", [(0, 7), (8, 10)], (255, 255, 255)), ("--frames 3 5 --photo photo.png", [(3, 5)], (0, 200, 0))],
+)
+def test_sheets_show_consecutive_frames(tmp_path, monkeypatch, options, runs, color) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sheets, "_SHEET_FRAMES", 8)
+    monkeypatch.setattr(sheets, "_TILE", SIZE)
+    images = list(whole.read_images(write_video(tmp_path / "data", 8)))
+    mattes = [box(20 * index) for index in range(FRAMES)]
+    write_mattes(tmp_path / "kept" / "box", mattes)
+    cv2.imwrite("photo.png", np.full((9, 9, 3), color, np.uint8))
+
+    assert sheets.main(f"data/box.mp4 -o looks --mattes kept {options}".split()) == 0
+
+    paths = sorted(Path("looks").iterdir())
+    assert [path.name for path in paths] == [f"box-{first:05}-{last:05}.png" for first, last in runs]
+    for path, (first, last) in zip(paths, runs, strict=True):
+        for position, index in enumerate(range(first, last + 1)):
+            row, column = divmod(position, 6)
+            tile = cv2.imread(str(path))[240 * row :, 320 * column :][:240, :320]
+            expected = np.where(mattes[index][..., None] > 0, images[index], color)
+            assert np.array_equal(tile[16:], expected[16:])  # below the number
+
+
 @needs_wait4
 def test_the_command_runs_once_for_its_options(tmp_path, capsys) -> None:
     write_video(tmp_path / "data")
@@ -105,6 +132,12 @@ def test_the_command_runs_once_for_its_options(tmp_path, capsys) -> None:
         (whole, "whole --composites looks", "give both"),
         (whole, "whole --sheet sheet.txt", "not the name of an image"),
         (whole, "whole --mattes short", "one matte of the same size for each frame"),
+        (sheets, "cat.mp4 -o looks", "cat.mp4: not a video"),
+        (sheets, "whole/box.mp4 -o looks --frames 8 11", "--frames 8 11: must be 0 to 10"),
+        (sheets, "whole/box.mp4 -o looks --frames 5 4", "--frames 5 4: must be 0 to 10"),
+        (sheets, "whole/box.mp4 -o looks --photo cat.jpg", "cat.jpg"),
+        (sheets, "whole/box.mp4 -o whole/box.mp4", "not a folder"),
+        (sheets, "whole/box.mp4 -o looks --mattes short", "one matte of the same size for each frame"),
         (floors, ".", "everyday: not found"),
         (floors, ". --sets time", "--against: no such command"),
         (floors, ". --sets alpha --qualities fast", "no floors there"),
@@ -143,20 +176,57 @@ def test_a_floor_has_a_direction_and_a_tolerance(measure, value, is_broken) -> N
     assert floors.Check("default", "whole", measure, value, 50.1, 0.5).is_broken == is_broken
 
 
-@pytest.mark.parametrize(("seconds", "code"), [(29, 0), (31, 1)])
-def test_time_is_compared_in_turn_with_another_version(tmp_path, monkeypatch, seconds, code) -> None:
+def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, monkeypatch, capsys) -> None:
+    sequence = tmp_path / "video" / "davis-train" / "box"
+    for name in ("frames", "masks"):
+        write_mattes(sequence / name, [box(40)] * 4)
+    # J and F are 0 in one of the two frames that the protocol scores.
+    write_mattes(tmp_path / "default" / "davis-train" / "box", [box(40), box(40), box(200), box(40)])
+    commands = []
+    monkeypatch.setattr(speed, "measure_command", commands.append)
+    monkeypatch.setitem(floors.FLOORS["default"], "davis-train", {"J&F": 51})
+
+    assert floors.main([str(tmp_path), "--sets", "davis-train", "--outputs", str(tmp_path)]) == 1
+
+    assert "| default | davis-train | J&F | 50.00 | 51 | **broken** |" in capsys.readouterr().out
+    assert [command[3:5] for command in commands] == [["predict", str(sequence.parent)]]
+
+
+@pytest.mark.parametrize(
+    ("quality", "seconds", "jobs", "code"),
+    [
+        ("default", 7.9, ["whole", "presenter"], 0),
+        ("default", 8.1, ["whole", "presenter"], 1),
+        ("best", 9.9, ["whole"], 0),
+        ("best", 10.1, ["whole"], 1),
+        ("fast", 9.9, ["presenter"], 0),
+        ("fast", 10.1, ["presenter"], 1),
+    ],
+)
+def test_time_is_compared_in_turn_with_another_version(
+    tmp_path, monkeypatch, capsys, quality, seconds, jobs, code
+) -> None:
     other, is_other_by_run = [sys.executable, "old.py"], []
 
     def measure_command(command: list[str]) -> speed.CommandRun:
-        write_mattes(Path(command[command.index("-o") + 1]), [box(40)] * FRAMES)
-        if "--end" not in command:
-            is_other_by_run.append(command[:2] == other)
+        assert quality == (command[command.index("--quality") + 1] if "--quality" in command else "default")
+        if "mattes" in command:
+            write_mattes(Path(command[command.index("-o") + 1]), [box(40)] * FRAMES)
+            if "--end" not in command:
+                is_other_by_run.append(command[:2] == other)
         return speed.CommandRun(1, 10 if command[:2] == other else seconds, 1)
 
-    monkeypatch.setattr(whole, "measure_command", measure_command)
-    write_video(tmp_path / "whole")
-    write_mattes(tmp_path / "default" / "whole" / "box", [box(40, 50)] * FRAMES)  # of a run without its pair
-    arguments = [str(tmp_path), "--qualities", "default", "--sets", "whole", "time", "--outputs", str(tmp_path)]
+    for script in (whole, speed):
+        monkeypatch.setattr(script, "measure_command", measure_command)
+    video = write_video(tmp_path / "whole")
+    monkeypatch.setattr(speed, "join_clips", lambda *arguments: shutil.copy(video, arguments[-1]))
+    (tmp_path / "everyday").mkdir()
+    (tmp_path / "everyday" / "talk-plants.mp4").touch()
+    write_mattes(tmp_path / quality / "whole" / "box", [box(40, 50)] * FRAMES)  # of a run without its pair
+    sets = ["time", "whole"] if "whole" in jobs else ["time"]
+    arguments = [str(tmp_path), "--qualities", quality, "--sets", *sets, "--outputs", str(tmp_path)]
     for _ in range(2):
         assert floors.main([*arguments, "--against", shlex.join(other)]) == code
-    assert is_other_by_run == [False, True]
+        rows = [row.split(" | ") for row in capsys.readouterr().out.splitlines() if "times the other" in row]
+        assert [(row[1], row[3]) for row in rows] == [(job, f"{seconds / 10:.2f}") for job in jobs]
+    assert is_other_by_run == ([False, True] if "whole" in jobs else [])
