@@ -1,46 +1,59 @@
-"""Time the stages of the pipeline where they run, for `isomer benchmark`; otherwise these marks do nothing."""
+"""Marks of the pipeline's stages, for `isomer benchmark` and other observers; without one, they do nothing."""
 
 from __future__ import annotations
 
 import time
 from collections import defaultdict
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from contextvars import ContextVar
 from typing import TypeVar
 
 T = TypeVar("T")
 
-# The seconds of each run by stage; and for each stage that is running, those that stages within it have taken.
-_recording: ContextVar[tuple[dict[str, list[float]], list[float]] | None] = ContextVar("recording", default=None)
+StageObserver = Callable[[str], AbstractContextManager[object]]
+"""Function from the name of a stage to a context, in which one run of that stage takes place."""
+
+_observer: ContextVar[StageObserver | None] = ContextVar("observer", default=None)
+
+
+@contextmanager
+def observe_stages(observer: StageObserver) -> Iterator[None]:
+    """Pass each run of a stage in this thread to an observer."""
+    token = _observer.set(observer)
+    try:
+        yield
+    finally:
+        _observer.reset(token)
 
 
 @contextmanager
 def record_stages() -> Iterator[dict[str, list[float]]]:
     """Collect the seconds of each run of each stage in this thread, without those of the stages that it calls."""
     times = defaultdict[str, list[float]](list)
-    token = _recording.set((times, [0.0]))
-    try:
+    inner = [0.0]  # for each stage that is running, the seconds that stages within it have taken
+
+    @contextmanager
+    def time_stage(stage: str) -> Iterator[None]:
+        inner.append(0.0)
+        start = time.perf_counter()
+        try:
+            yield
+            times[stage].append(time.perf_counter() - start - inner[-1])  # not at the end of an iterator, which raises
+        finally:
+            inner.pop()
+            inner[-1] += time.perf_counter() - start
+
+    with observe_stages(time_stage):
         yield times
-    finally:
-        _recording.reset(token)
 
 
 @contextmanager
 def timed(stage: str) -> Iterator[None]:
     """Mark a block or, as a decorator, a function as one run of a stage."""
-    if (recording := _recording.get()) is None:
+    observer = _observer.get()
+    with observer(stage) if observer else nullcontext():
         yield
-        return
-    times, inner = recording
-    inner.append(0.0)
-    start = time.perf_counter()
-    try:
-        yield
-        times[stage].append(time.perf_counter() - start - inner[-1])  # not at the end of an iterator, which raises
-    finally:
-        inner.pop()
-        inner[-1] += time.perf_counter() - start
 
 
 def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
@@ -53,4 +66,4 @@ def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
                     item = next(items)
                 yield item
 
-    return items if _recording.get() is None else time_each()
+    return items if _observer.get() is None else time_each()
