@@ -26,7 +26,7 @@ from options import Flicker
 from isomer.cli.main import main as run_command
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
-from isomer.objects.rules import RULES, TRACKING
+from isomer.objects.rules import RULES, SPARSE, TRACKING
 
 Image = NDArray[np.uint8]
 Mask = NDArray[np.bool_]
@@ -111,7 +111,7 @@ def main() -> None:
     )
     arguments, options = parser.parse_known_args()
     for name, value in (rule.split("=") for rule in arguments.rule):
-        rules = TRACKING if hasattr(TRACKING, name) else RULES
+        rules = next((rules for rules in (SPARSE, TRACKING) if hasattr(rules, name)), RULES)
         vars(rules)[name] = type(getattr(rules, name))(value)
     clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.stem in (arguments.clips or [clip.stem])]
     if not clips:

@@ -41,6 +41,7 @@ FLOORS = {
         "whole": {"J": 94.8, "flawed": 18, "pops": 2.7},
         "everyday": {"J": 93.7},
         "davis-dev": {"J&F": 89.0},
+        "davis-train": {"J&F": 87.4},
         "alpha": {"edge": 9.7, "flicker": 10.7},
     },
     "best": {

@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, touched_regions
-from isomer.networks.sam2 import MASK_SIDE, SIDE, Features, Memory, PointKind, PromptPoint, Proposal
+from isomer.networks.sam2 import MASK_SIDE, SIDE, SMALL_SIDE, Features, Memory, PointKind, PromptPoint, Proposal
 
 
 class ColorSam:
@@ -19,10 +19,10 @@ class ColorSam:
     """
 
     def __init__(self) -> None:
-        self.encoded = 0  # images so far
+        self.encoded = 0  # images so far, without the small ones
 
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
-        self.encoded += 1
+        self.encoded += side > SMALL_SIDE
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
         is_high = small > small.max(axis=2, keepdims=True) - np.ptp(small, axis=2, keepdims=True) / 2
         colors = np.where(np.ptp(small, axis=2) > 70, is_high @ (1, 2, 4), 0)

@@ -85,3 +85,22 @@ def test_convolutions_compute_the_products_of_the_matrices() -> None:
         for model in (to_float(core().read_model(path)), converted)
     )
     assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99
+
+
+def test_attention_in_float_is_nearer_to_the_exact_result():
+    """Arm runs this form."""
+    pytest.importorskip("openvino")
+    from isomer.runtime.integer_matrices import keep_attention_in_float
+    from isomer.runtime.openvino_core import core, to_float
+
+    sam, path = Sam2(), NETWORKS["sam2"].locate("memory_attention.onnx")
+    features = sam.encode(IMAGE)
+    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    inputs = [features.coarse.astype(np.float32), np.stack([cells] * 2), np.stack([pointer] * 2), np.zeros(2, np.int64)]
+    outputs = []
+    for change in to_float, keep_attention_in_float, lambda model: model:
+        model = change(core().read_model(path))
+        model.reshape({number: list(values.shape) for number, values in enumerate(inputs)})
+        outputs.append(core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0])
+    unrounded, rounded = (np.abs(values - outputs[0]).mean() for values in outputs[1:])
+    assert 0 < unrounded < 0.8 * rounded

@@ -16,7 +16,7 @@ from isomer.metrics import RegionSimilarity
 from isomer.model.weights import find_graph
 from isomer.model.zoo import list_models
 from isomer.pipeline import Segmenter
-from isomer.runtime.ways import Graph
+from isomer.runtime.ways import BundledGraph
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
@@ -41,7 +41,7 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
         assert similarity.result().mean > 0.9999
 
 
-@pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if Graph(name).int8_path])
+@pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if BundledGraph(name).int8_path])
 def test_int8_masks_match_float32(model: str) -> None:
     openvino = pytest.importorskip("openvino")
     frames = SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3)

@@ -233,7 +233,7 @@ def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_liste
     monkeypatch.setattr(
         "isomer.objects.tracking.group.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
     )
-    monkeypatch.setattr("isomer.objects.tracking.tracks.KeyFrameTracker.advance", copy_masks)
+    monkeypatch.setattr("isomer.objects.tracking.key_tracker.KeyFrameTracker.advance", copy_masks)
     frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
     assert frames[1].names == {1: "person"}
     assert iou(frames[1].labels == 1, truths[1] > 0) > 0.9

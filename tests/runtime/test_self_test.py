@@ -11,9 +11,9 @@ from isomer.errors import InputError
 from isomer.runtime import Runtime, create_backend, network, openvino, self_test, ways
 from isomer.runtime.network import load_network
 from isomer.runtime.probes import compare_samples, create_probe, read_answer, take_samples
-from isomer.runtime.ways import Graph, Way, list_graphs, list_ways
+from isomer.runtime.ways import BundledGraph, Way, list_graphs, list_ways
 
-GRAPH = Graph("dinov2")
+GRAPH = BundledGraph("dinov2")
 OTHER_INPUT = {"image": np.zeros((448, 448, 3), np.uint8)}
 
 
@@ -134,7 +134,7 @@ def test_the_doctor_notices_a_way_that_has_become_wrong(arm, monkeypatch):
 
 def test_open_shapes_give_way_to_fixed_ones_before_another_backend():
     pytest.importorskip("onnxruntime")
-    assert list_ways(Graph("sam2", "decoder"), Runtime()) == [
+    assert list_ways(BundledGraph("sam2", "decoder"), Runtime()) == [
         [Way("openvino", "cpu", "float32", has_open_shapes=True)],
         [Way("openvino", "cpu", "float32")],
         [Way("onnx", "cpu", "float32")],
@@ -170,7 +170,7 @@ def test_the_probe_of_the_decoder_shows_lost_kinds_of_points():
 
 def test_each_precision_has_its_own_compiled_network(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    graph, probe = Graph("sam2", "memory_attention"), create_probe("sam2_memory_attention")
+    graph, probe = BundledGraph("sam2", "memory_attention"), create_probe("sam2_memory_attention")
     outputs = (network.prepare_graph(graph)(Way("openvino", "cpu", name))(probe) for name in ("int8", "float32"))
     rounded, exact = (compare_samples(str(graph), take_samples(values)) for values in outputs)
     assert exact < 0.01 < rounded

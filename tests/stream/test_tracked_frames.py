@@ -12,8 +12,8 @@ from isomer.batch import BatchOptions
 from isomer.batch.shards import Shard
 from isomer.masks import iou
 from isomer.objects.tracking.close_up import CloseUp
+from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.named import Search
-from isomer.objects.tracking.tracks import KeyFrameTracker
 from isomer.options import VideoOptions
 from isomer.options.output_settings import resume_options
 from isomer.stream.loop import MapTask
@@ -230,14 +230,14 @@ def test_a_shard_has_the_maps_of_the_whole_video_and_ids_outlast_a_restart(color
         MovingBox(RED, (70, 80), lambda n: (20 + n // 2, 20)),
         MovingBox(BLUE, (60, 60), lambda n: (250 - n // 2, 120)),
     ]
-    frames = [frame for frame, _ in render_boxes(boxes, 290)]
+    frames = [frame for frame, _ in render_boxes(boxes, 302)]
     stream, shard = create_segmenter(ErringBackend(), size=128)._stream, Shard(144, 160, is_tracked=True)
     start, stop = shard.needed
     assert 0 < start < stop < len(frames)
     whole = list(stream.draw_maps(frames, MapTask(has_objects=True)))
     part = list(stream.draw_maps(frames[start:stop], MapTask(first_position=start)))
-    assert [maps.frame.index for maps in whole] == list(range(290))
-    assert [maps.starts_shot for maps in whole] == [True] + [False] * 289
+    assert [maps.frame.index for maps in whole] == list(range(302))
+    assert [maps.starts_shot for maps in whole] == [True] + [False] * 301
     for position in range(shard.start, shard.stop):
         np.testing.assert_array_equal(part[position - start].main_values, whole[position].main_values)
     assert {(maps.owners[60, 55 + n // 2], maps.owners[150, 280 - n // 2]) for n, maps in enumerate(whole)} == {(1, 2)}
@@ -365,3 +365,36 @@ def test_who_leaves_after_fast_motion_gets_key_frames_although_that_has_used_up_
     with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
         frames = list(create_segmenter()(images))
     assert worst(frames[120:], truths[120:], 1) > 0.9
+
+
+def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch):
+    boxes = [
+        MovingBox(RED, (70, 80), lambda n: (20 + 12 * abs(n % 20 - 10), 20)),
+        MovingBox(BLUE, (60, 60), lambda n: (250 - n, 120)),
+    ]
+    images, results = render(boxes, 80)[0], []
+    for workers in 1, 4:
+        monkeypatch.setattr("isomer.stream.loop.count_workers", lambda workers=workers: workers)
+        maps = create_segmenter()._stream.draw_maps(images, MapTask(has_objects=True))
+        results.append([(item.frame.index, item.values.tobytes(), item.owners.tobytes()) for item in maps])
+    assert results[0] == results[1]
+    assert len(results[0]) == 80
+
+
+def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypatch):
+    shot = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 24)[0]
+    begin, advance, counts = KeyFrameTracker.begin, KeyFrameTracker.advance, []
+
+    def count_shot(self, *arguments):
+        counts.append(0)
+        return begin(self, *arguments)
+
+    def count_key_frame(self, tracks, *arguments, **options):
+        counts[-1:] = [count + bool(tracks) for count in counts[-1:]]
+        advance(self, tracks, *arguments, **options)
+
+    monkeypatch.setattr(KeyFrameTracker, "begin", count_shot)
+    monkeypatch.setattr(KeyFrameTracker, "advance", count_key_frame)
+    list(create_segmenter()([*shot, np.zeros_like(shot[0])] * 3))
+    assert len(counts) == 3
+    assert counts[2] <= 0.6 * counts[0]

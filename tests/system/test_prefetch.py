@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from isomer.errors import ArgumentError
-from isomer.system.prefetch import check_stop, prefetch
+from isomer.system.prefetch import Stages, check_stop, prefetch
 
 UNCLOSED = """
 import time
@@ -172,3 +172,29 @@ def test_closing_a_pipeline_interrupts_a_long_item_of_an_earlier_stage():
     stream.close()
     assert len(turns) < 3000
     check_stop()  # other threads go on
+
+
+def test_a_map_works_on_several_items_at_once_and_keeps_their_order():
+    together = threading.Barrier(3)
+
+    def square(number):
+        if number == 6:
+            raise ValueError(number)
+        together.wait()
+        return number**2
+
+    results = []
+    with pytest.raises(ValueError, match="6"), Stages(ahead=1) as stages:
+        results.extend(stages.map(square, range(7), workers=3))
+    assert results == [0, 1, 4, 9, 16, 25]
+
+
+def test_leaving_a_map_stops_its_workers():
+    def work(number):
+        while number:
+            check_stop()
+
+    before = threading.active_count()
+    with Stages(ahead=1) as stages:
+        next(stages.map(work, range(100), workers=2))
+    assert threading.active_count() == before

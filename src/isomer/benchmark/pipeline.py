@@ -38,7 +38,8 @@ if TYPE_CHECKING:
 
 STAGES = (
     *("decode", "cuts", "flow", "flow colours", "resize", "matching", "network", "appearance", "memory"),
-    *("smoothing", "interpolation", "detail", "tracking", "upsample", "edges", "overlay and encode", "other"),
+    *("smoothing", "interpolation", "detail", "tracking", "small close-ups"),
+    *("upsample", "edges", "overlay and encode", "other"),
 )
 """Stages of the pipeline, in order; `system.timing` marks them there. They overlap, so it takes less than their sum.
 

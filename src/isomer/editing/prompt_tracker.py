@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from heapq import merge
-from itertools import groupby, islice
+from itertools import count, groupby, islice, pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -16,10 +16,13 @@ from isomer.masks import Logits, Mask, Probability, iou, to_logits, touched_regi
 from isomer.networks.sam2 import Sam2
 from isomer.objects.geometry import cell_at, draw_box, draw_points
 from isomer.objects.tracking.close_up import CERTAIN, prefer_large
+from isomer.objects.tracking.filling import Filler
+from isomer.objects.tracking.key_tracker import MAX_CLOSE_UPS, KeyFrameTracker
 from isomer.objects.tracking.outline import outline_box
-from isomer.objects.tracking.tracks import MAX_CLOSE_UPS, KeyFrameTracker, Track
+from isomer.objects.tracking.track import Track
 
 _MIN_AGREEMENT = 0.5  # IoU with the masks of other frames below which SAM 2 has lost an object
+_MAX_REFERENCES = 4  # newest prompts by which an object is found; each adds a tenth to the time of a key frame
 
 
 class TrackedFrame(NamedTuple):
@@ -86,13 +89,14 @@ class PromptTracker(KeyFrameTracker):
             if position in outlines or not np.array_equal(corrected > 0, logits > 0):
                 track.forget(lambda other: other == position)
                 if (corrected > 0).any():
-                    track.reference = self.begin(position, corrected, corrected > 0).reference
+                    newest = self.begin(position, corrected, corrected > 0).references
+                    track.references = [*newest, *track.references][:_MAX_REFERENCES]
                     track.logits[position] = corrected
 
         start = next(iter(outlines))
         first = self.begin(start, outlines[start], outlines[start] > 0)
         yield TrackedFrame(start, self.unite([first], start))
-        sides = {direction: (Track(first.reference, dict(first.logits)), start) for direction in (1, -1)}
+        sides = {direction: (Track(first.references, dict(first.logits)), start) for direction in (1, -1)}
         for position, direction in self._walk(start, [*outlines, *(prompt.position for prompt in earlier)]):
             if is_done(1) and is_done(-1):
                 return
@@ -104,11 +108,17 @@ class PromptTracker(KeyFrameTracker):
                 around = touched_regions(known, track.logits[before] > 0) if before in track.logits else known
                 self.advance([track], before, position, around)
             settle(track, position)
-            maps = self.interpolate([track], self.add_key_frames([track], before, position))
-            yield from islice(map(TrackedFrame, range(before, position, direction), maps), 1, None)
+            yield from self._fill(track, before, position)
             yield TrackedFrame(position, self.unite([track], position))
-            track.forget(position.__ne__)
+            track.leave_behind(position, position.__ne__)
             sides[direction] = track, position
+
+    def _fill(self, track: Track, source: int, target: int) -> list[TrackedFrame]:
+        """Return an object in the frames between two key frames, from the one to the other."""
+        keys = [self.finish([track], position) for position in sorted(self.add_key_frames([track], source, target))]
+        maps = (filled.united for first, last in pairwise(keys) for filled in Filler()(self.shot, first, last))
+        frames = list(map(TrackedFrame, count(keys[0].position), maps))[1:]
+        return frames if source < target else frames[::-1]
 
     def _walk(self, start: int, extra: Iterable[int]) -> Iterator[tuple[int, int]]:
         """Yield the key frames and some others, nearest first, each with its direction from `start`, 1 or -1."""
@@ -134,7 +144,7 @@ class PromptTracker(KeyFrameTracker):
         }
         for prompt, around in masks.items():
             if ((logits := self.segment(prompt)) > 0).any():
-                memories, needed = [self.begin(prompt.position, logits, around).reference], len(masks) // 2
+                memories, needed = self.begin(prompt.position, logits, around).references, len(masks) // 2
                 others = ((other.position, mask) for other, mask in masks.items() if other is not prompt)
                 found = ((self.close_up(position, mask).find(memories), mask) for position, mask in others)
                 votes = (1 for result, mask in found if result and iou(result.logits > 0, mask) >= _MIN_AGREEMENT)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
@@ -62,6 +62,10 @@ class IntermediateFrame(NamedTuple):
     to_before: Correspondence
     to_after: Correspondence
 
+    def measure_reliability(self) -> NDArray[np.float32]:
+        """Return the confidence of the flow to the better key frame, averaged over a few pixels."""
+        return np.asarray(cv2.blur(np.maximum(self.to_before.confidence, self.to_after.confidence), (5, 5)), np.float32)
+
 
 class IntermediateFrames:
     """The frames between two key frames, in order. Their flow is interpolated when it is read, which saves memory.
@@ -84,10 +88,10 @@ class IntermediateFrames:
     def __getitem__(self, index: int) -> IntermediateFrame:
         if not 0 <= index < len(self):
             raise IndexError(index)
-        if index not in self._last:
-            position = (index + 1) / (len(self) + 1)
-            self._last = {index: IntermediateFrame(self._frames[index], position, *self._link(index + 1))}
-        return self._last[index]
+        if (item := self._last.get(index)) is None:  # another thread may read another frame meanwhile
+            item = IntermediateFrame(self._frames[index], (index + 1) / (len(self) + 1), *self._link(index + 1))
+            self._last = {index: item}
+        return item
 
     def take(self, index: int) -> IntermediateFrame:
         """Return a frame for the last time, so that its image can leave the memory."""
@@ -144,22 +148,7 @@ class KeyFrameMatcher:
         if before is None or starts_shot:
             return None
         grays = [before, *map(self.gray, frames), after]
-        stops, steps = zip(*self._link_steps(grays), strict=True)
-        to_itself = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
-        to_before = [to_itself, *accumulate(steps, _join)]
-        to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), to_itself]
-        links = dict(zip((0, *stops), zip(to_before, to_after, strict=True), strict=True))
-        return KeyFrameInterval(to_after[0], to_before[-1], IntermediateFrames(frames, grays, links))
-
-    def _link_steps(self, grays: list[NDArray[np.uint8]]) -> Iterator[tuple[int, Correspondence]]:
-        """Yield the last frame of each step, as a number, and its link to the first; long steps lose fast objects."""
-        last = len(grays) - 1
-        for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
-            step = self.link(grays[stop], grays[start])
-            if stop - start == 1 or cv2.blur(step.confidence, (_LOST_SIDE, _LOST_SIDE)).min() > _LOST_CONFIDENCE:
-                yield stop, step
-            else:
-                yield from ((n + 1, self.link(grays[n + 1], grays[n])) for n in range(start, stop))
+        return match_interval(frames, grays, lambda later, earlier: self.link(grays[later], grays[earlier]))
 
     def gray(self, frame: Frame) -> NDArray[np.uint8]:
         """Return the gray image on which the flow is estimated, uint8 [h, w]."""
@@ -168,6 +157,34 @@ class KeyFrameMatcher:
     def link(self, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
         """Return the correspondence from one `gray` image to another one of the same size."""
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
+
+
+def match_interval(
+    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], Correspondence]
+) -> KeyFrameInterval:
+    """Return the interval between two key frames.
+
+    Args:
+        frames: The frames between them.
+        grays: Their gray images, with those of the key frames at both ends.
+        estimate: Returns the correspondence from one of these to an earlier one, given their indices.
+    """
+    stops, steps = zip(*_link_steps(len(grays) - 1, estimate), strict=True)
+    to_itself = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
+    to_before = [to_itself, *accumulate(steps, _join)]
+    to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), to_itself]
+    links = dict(zip((0, *stops), zip(to_before, to_after, strict=True), strict=True))
+    return KeyFrameInterval(to_after[0], to_before[-1], IntermediateFrames(frames, grays, links))
+
+
+def _link_steps(last: int, estimate: Callable[[int, int], Correspondence]) -> Iterator[tuple[int, Correspondence]]:
+    """Yield the last frame of each step, as a number, and its link to the first; long steps lose fast objects."""
+    for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
+        step = estimate(stop, start)
+        if stop - start == 1 or cv2.blur(step.confidence, (_LOST_SIDE, _LOST_SIDE)).min() > _LOST_CONFIDENCE:
+            yield stop, step
+        else:
+            yield from ((n + 1, estimate(n + 1, n)) for n in range(start, stop))
 
 
 def extend(link: Correspondence | None, step: Correspondence) -> Correspondence:

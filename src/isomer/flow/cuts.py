@@ -83,6 +83,12 @@ def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
     return _has_same_means(first[strip], second[strip]) and _has_same_means(first, second)
 
 
+def is_repeated_frame(first: Frame, second: Frame) -> bool:
+    """Whether two frames of one size differ only by the noise of compression."""
+    planes, others = first.decoded.planes, second.decoded.planes
+    return len(planes) == len(others) and all(map(is_repeated, planes, others))
+
+
 def _has_same_means(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
     size = (max(1, first.shape[1] // _BLOCK), max(1, first.shape[0] // _BLOCK))
     first_means, second_means = (cv2.resize(image, size, interpolation=cv2.INTER_AREA) for image in (first, second))

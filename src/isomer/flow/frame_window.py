@@ -8,7 +8,13 @@ from collections import OrderedDict
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
+from isomer.flow.correspondence import (
+    Correspondence,
+    IntermediateFrame,
+    KeyFrameInterval,
+    KeyFrameMatcher,
+    match_interval,
+)
 from isomer.media import Frame
 from isomer.media.images.resize import network_size
 
@@ -26,10 +32,16 @@ class FrameWindow(ABC):
     def __init__(self, cached_frames: int) -> None:
         self._cached_frames = cached_frames
         self._matches: OrderedDict[tuple[int, int], KeyFrameInterval] = OrderedDict()
+        self._steps: dict[tuple[int, int], Correspondence] = {}  # the estimates that these are joined from
+        self._grays: dict[int, NDArray[np.uint8]] = {}
 
     @abstractmethod
     def frame(self, position: int) -> Frame:
         """Return a frame."""
+
+    @abstractmethod
+    def __contains__(self, position: int) -> bool:
+        """Whether it has a frame."""
 
     def image(self, position: int) -> NDArray[np.uint8]:
         """Return the RGB image of a frame, uint8 [H, W, 3], of at most about a megapixel."""
@@ -45,19 +57,38 @@ class FrameWindow(ABC):
     def match(self, start: int, end: int) -> KeyFrameInterval:
         """Return the flow between a frame and a later one."""
         if (match := self._matches.pop((start, end), None)) is None:
-            first, *between, last = map(self.frame, range(start, end + 1))
-            matcher = KeyFrameMatcher(MAP_SIZE)
-            matcher([], first, starts_shot=True)
-            match = matcher(between, last, starts_shot=False)
-            assert match is not None
+            match = self._estimate(start, end)
         self._matches[start, end] = match
         while sum(last - first for first, last in self._matches) > self._cached_frames:
             self._matches.popitem(last=False)
+            self._drop_unused()
         return match
+
+    def between(self, start: int, position: int, end: int) -> IntermediateFrame:
+        """Return a frame with its flow to an earlier and to a later one."""
+        return self.match(start, end).between[position - start - 1]
 
     def link(self, position: int, other: int) -> Correspondence:
         """Return the correspondence from a frame to another one, earlier or later."""
         return self.match(position, other).forward if position < other else self.match(other, position).backward
+
+    def _estimate(self, start: int, end: int) -> KeyFrameInterval:
+        """Match two frames, with the steps that other intervals have estimated: the halves of one need few new."""
+        matcher, frames = KeyFrameMatcher(MAP_SIZE), list(map(self.frame, range(start, end + 1)))
+        self._grays |= {n: matcher.gray(frame) for n, frame in enumerate(frames, start) if n not in self._grays}
+
+        def estimate(later: int, earlier: int) -> Correspondence:
+            step = start + earlier, start + later
+            if step not in self._steps:
+                self._steps[step] = matcher.link(self._grays[step[1]], self._grays[step[0]])
+            return self._steps[step]
+
+        return match_interval(frames[1:-1], [self._grays[n] for n in range(start, end + 1)], estimate)
+
+    def _drop_unused(self) -> None:
+        used = {position for start, end in self._matches for position in range(start, end + 1)}
+        self._steps = {step: link for step, link in self._steps.items() if used.issuperset(step)}
+        self._grays = {position: gray for position, gray in self._grays.items() if position in used}
 
 
 class HeldFrames(FrameWindow):
@@ -82,3 +113,13 @@ class HeldFrames(FrameWindow):
         """Free the earlier frames and their flow."""
         self._frames = {n: frame for n, frame in self._frames.items() if n >= position}
         self._matches = OrderedDict(item for item in self._matches.items() if item[0][0] >= position)
+        self._drop_unused()
+
+    def copy(self, start: int, end: int) -> HeldFrames:
+        """Return some frames and their two neighbors for another thread, with the flow that is known of them."""
+        part = HeldFrames(self._cached_frames)
+        part._frames = {n: frame for n, frame in self._frames.items() if start - 1 <= n <= end + 1}
+        part._grays = {n: gray for n, gray in self._grays.items() if n in part}
+        part._steps = {step: link for step, link in self._steps.items() if step[0] in part and step[1] in part}
+        part._matches.update(item for item in self._matches.items() if item[0][0] in part and item[0][1] in part)
+        return part

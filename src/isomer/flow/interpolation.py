@@ -5,16 +5,20 @@ Where little moves, the average of two warped maps is about as good as a map of 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.flow.correspondence import IntermediateFrame
-from isomer.flow.warp import carry_map, resize_map
+from isomer.flow.warp import locate_sources, look_up, resize_map
 from isomer.masks import Mask, Probability
 
 _MIN_CONFIDENCE = np.float32(1e-3)
 """Confidence where there is none: then the nearer key frame decides."""
 _COARSE = 4  # side in pixels of the cells in which the way of an object is found
+_NEIGHBORS = np.ones((3, 3), np.uint8)
 
 
 def interpolate_frame(before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
@@ -27,41 +31,68 @@ def interpolate_frame(before: Probability, after: Probability, between: Intermed
         after: Probability map of the key frame after, of the same size.
         between: The intermediate frame.
     """
-    return _blend(carry_map(before, between.to_before.flow), carry_map(after, between.to_after.flow), between)
+    interpolator = Interpolator(between, before.shape)
+    return interpolator.blend(*interpolator.carry(before, after))
 
 
-def interpolate_object(before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
-    """Return the same for the exact maps of an object, without its ghosts.
+class Interpolator:
+    """Carries the maps of two key frames to one frame between them. All its maps share the work on the flow.
 
-    The flow of a fast background leads into the object that hides it in a key frame, which smears the object over it.
-    So off the object's way from one key frame to the other, both have to show it.
+    Args:
+        between: The frame.
+        shape: Height and width of the maps.
     """
-    warped = carry_map(before, between.to_before.flow), carry_map(after, between.to_after.flow)
-    is_near = _find_way(before, after, between.position)
-    return np.asarray(np.where(is_near, _blend(*warped, between), np.minimum(*warped)), np.float32)
+
+    def __init__(self, between: IntermediateFrame, shape: tuple[int, ...]) -> None:
+        self.between, (_, position, to_before, to_after) = between, between
+        self._sources = locate_sources(to_before.flow, shape), locate_sources(to_after.flow, shape)
+        weight_before = np.float32(1 - position) * (to_before.confidence + _MIN_CONFIDENCE)
+        weight_after = np.float32(position) * (to_after.confidence + _MIN_CONFIDENCE)
+        self._share = resize_map(weight_after / (weight_before + weight_after), *shape)
+
+    def carry(self, before: Probability, after: Probability) -> tuple[Probability, Probability]:
+        """Return the maps of both key frames as they lie in this frame."""
+        return look_up(before, self._sources[0]), look_up(after, self._sources[1])
+
+    def blend(self, before: Probability, after: Probability) -> Probability:
+        """Return the average of two carried maps, weighted by nearness in time and by the confidence of the flow."""
+        blended = after - before
+        blended *= self._share
+        blended += before
+        return blended
+
+    def draw_object(
+        self, before: Probability, after: Probability, carried: tuple[Probability, Probability] | None = None
+    ) -> Probability:
+        """Return the map of an object without its ghosts, given its maps in the key frames and perhaps their `carry`.
+
+        The flow of a fast background leads into the object that hides it in a key frame, which smears the object over
+        it. So off the object's way from one key frame to the other, both have to show it.
+        """
+        carried = carried or self.carry(before, after)
+        masks = _shrink(before), _shrink(after)
+        way = cv2.dilate(masks[0] | masks[1] | _move_to_middle(masks, self.between.position), _NEIGHBORS)
+        is_near = cv2.resize(way, before.shape[::-1], interpolation=cv2.INTER_NEAREST)
+        return np.asarray(cv2.copyTo(self.blend(*carried), is_near, np.minimum(*carried)), np.float32)
+
+    def find_middle(self, before: Probability, after: Probability) -> Mask:
+        """Return where an object is in this frame if it moves on a straight line."""
+        middle = _move_to_middle((_shrink(before), _shrink(after)), self.between.position)
+        return np.asarray(cv2.resize(middle, before.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0)
 
 
-def _find_way(before: Probability, after: Probability, position: float) -> Mask:
-    """Return the pixels near an object in two frames, and near where it is at a position between them."""
-    height, width = before.shape
+def _shrink(probability: Probability) -> NDArray[np.uint8]:
+    height, width = probability.shape
     size = max(width // _COARSE, 1), max(height // _COARSE, 1)
-    masks = [
-        (cv2.resize(values, size, interpolation=cv2.INTER_AREA) > 0.1).view(np.uint8) for values in (before, after)
-    ]
-    way, moments = masks[0] | masks[1], [cv2.moments(mask) for mask in masks]
+    return np.asarray(cv2.resize(probability, size, interpolation=cv2.INTER_AREA) > 0.1).view(np.uint8)
+
+
+def _move_to_middle(masks: Sequence[NDArray[np.uint8]], position: float) -> NDArray[np.uint8]:
+    """Return the masks of two frames in one, moved to where their center is at a position between them."""
+    middle, moments = np.zeros_like(masks[0]), [cv2.moments(mask) for mask in masks]
     if all(values["m00"] for values in moments):
         first, last = (np.array([values["m10"], values["m01"]]) / values["m00"] for values in moments)
         for mask, fraction in zip(masks, (position, position - 1), strict=True):
             shift = np.column_stack([np.eye(2), fraction * (last - first)])
-            way |= np.asarray(cv2.warpAffine(mask, shift, size), np.uint8)
-    near = cv2.dilate(way, np.ones((3, 3), np.uint8))
-    return np.asarray(cv2.resize(near, (width, height), interpolation=cv2.INTER_NEAREST) > 0)
-
-
-def _blend(before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
-    """Return the weighted average of two maps that are warped already."""
-    _, position, to_before, to_after = between
-    weight_before = np.float32(1 - position) * (to_before.confidence + _MIN_CONFIDENCE)
-    weight_after = np.float32(position) * (to_after.confidence + _MIN_CONFIDENCE)
-    share = resize_map(weight_after / (weight_before + weight_after), *before.shape)
-    return np.asarray(before + share * (after - before), np.float32)
+            middle |= np.asarray(cv2.warpAffine(mask, shift, mask.shape[::-1]), np.uint8)
+    return middle

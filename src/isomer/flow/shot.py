@@ -49,6 +49,9 @@ class Shot(FrameWindow):
         block, offset = divmod(self.positions.index(position), _BLOCK)
         return Frame(position, self._read_block(block)[offset], 0.0, "")
 
+    def __contains__(self, position: int) -> bool:
+        return position in self.positions
+
     @cached_property
     def key_positions(self) -> list[int]:
         """Positions of all key frames: the first frame, the last one, and the more between the more moves."""

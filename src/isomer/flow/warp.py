@@ -24,9 +24,24 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
         other: Image or map of the other frame; its border pixels continue outside.
         flow: Flow from this frame to the other one, float32 [h, w, 2], in pixels.
     """
-    coordinates = flow + pixel_grid(*flow.shape[:2])
+    return look_up(other, locate_sources(flow, flow.shape[:2]))
+
+
+def locate_sources(flow: Flow, shape: tuple[int, ...]) -> NDArray[np.float32]:
+    """Return x and y in the other frame for each pixel of a map of this shape, given a flow of any size."""
+    height, width = shape
+    if flow.shape[:2] == shape:
+        return np.asarray(flow + pixel_grid(height, width), np.float32)
+    scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
+    sources = np.asarray(cv2.resize(cv2.transform(flow, scale), (width, height)), np.float32)
+    sources += pixel_grid(height, width)
+    return sources
+
+
+def look_up(other: _Image, coordinates: NDArray[np.float32]) -> _Image:
+    """Return the values of an image or map at the result of `locate_sources`; its border pixels continue outside."""
     no_map: Any = None  # OpenCV's stubs do not know that the second map may be None
-    if max(*other.shape, *flow.shape) > MAX_REMAP_SIDE:
+    if max(*other.shape, *coordinates.shape) > MAX_REMAP_SIDE:
         column, row = (np.rint(axis).astype(np.int32) for axis in cv2.split(coordinates))
         nearest = other[row.clip(0, other.shape[0] - 1), column.clip(0, other.shape[1] - 1)]
         return np.asarray(nearest, other.dtype)
@@ -36,11 +51,7 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
 
 def carry_map(other: NDArray[np.float32], flow: Flow) -> NDArray[np.float32]:
     """Return `warp_backward` of a map at its own size, for a flow of any size."""
-    height, width = other.shape
-    if flow.shape[:2] != other.shape:
-        scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
-        flow = np.asarray(cv2.resize(cv2.transform(flow, scale), (width, height)), np.float32)
-    return warp_backward(other, flow)
+    return look_up(other, locate_sources(flow, other.shape))
 
 
 def warp_flow(other: Flow, values: NDArray[np.float32], flow: Flow) -> tuple[Flow, NDArray[np.float32]]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from enum import IntEnum
 from functools import cache
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -16,14 +16,19 @@ from numpy.typing import NDArray
 
 from isomer.masks import Logits
 from isomer.runtime import Runtime
-from isomer.runtime.network import load_network
+from isomer.runtime.machine import count_workers
+from isomer.runtime.network import Inputs, NetworkFunction, load_network
 
 SIDE_STEP = 224
 """Side in pixels of the encoder's largest attention window; the side of its input is a multiple."""
 SIDE = 2 * SIDE_STEP
 """Usual side of the square to which images are resized."""
+SMALL_SIDE = SIDE_STEP
+"""Side of the small images, which take a quarter of the time."""
 MASK_SIDE = SIDE // 4
 """Side of the masks that the network returns for it."""
+_PARTS = "encoder", "memory_encoder", "memory_attention", "decoder"
+_MAX_INTERPOLATED = 1.5  # reduction up to which cubic interpolation keeps a third of a line of one pixel
 
 
 class PointKind(IntEnum):
@@ -46,6 +51,11 @@ class Features(NamedTuple):
     fine: NDArray[np.float16]
     middle: NDArray[np.float16]
     coarse: NDArray[np.float16]
+
+    @property
+    def side(self) -> int:
+        """Side of the image."""
+        return 4 * self.mask_side
 
     @property
     def mask_side(self) -> int:
@@ -73,14 +83,14 @@ class Sam2:
     """The network, without any state of a video."""
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
-        self._encode, self._memorize, self._attend, self._decode = (
-            load_network("sam2", runtime, part) for part in ("encoder", "memory_encoder", "memory_attention", "decoder")
-        )
+        # Large images are tracked one after the other, with all cores. Small ones run side by side, one on each core.
+        self._large = {part: load_network("sam2", runtime, part) for part in _PARTS}
+        workers = count_workers()
+        self._small = {part: load_network("sam2", runtime, part, threads=workers, streams=workers) for part in _PARTS}
 
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         """Return the features of an RGB image, uint8 [H, W, 3], resized to a square; this is the slowest step."""
-        interpolation = cv2.INTER_AREA if min(image.shape[:2]) > side else cv2.INTER_CUBIC
-        outputs = self._encode({"image": cv2.resize(image, (side, side), interpolation=interpolation)})
+        outputs = self._get_part("encoder", side)({"image": _to_square(image, side)})
         return Features(*(values.astype(np.float16) for values in outputs))
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
@@ -88,13 +98,13 @@ class Sam2:
         if len(references) == 1 and not any(recent):
             references = [*references] * 2  # the result is the same, and one network less is compiled
         memories = [*references, *filter(None, recent)]
-        inputs: dict[str, NDArray[Any]] = {
+        inputs: Inputs = {
             "coarse": features.coarse.astype(np.float32),
             "memories": np.stack([memory.cells for memory in memories]),
             "pointers": np.stack([memory.pointer for memory in memories]),
             "ages": np.maximum(np.arange(len(memories), dtype=np.int64) - len(references) + 1, 0),
         }
-        return features._replace(coarse=self._attend(inputs)[0].astype(np.float16))
+        return features._replace(coarse=self._get_part("memory_attention", features.side)(inputs)[0].astype(np.float16))
 
     def decode(
         self, features: Features, points: Sequence[PromptPoint] = (), mask: Logits | None = None
@@ -104,18 +114,32 @@ class Sam2:
         mask = np.zeros((1, 1), np.float32) if mask is None else mask
         inputs["mask"] = cv2.resize(mask, (features.mask_side,) * 2, interpolation=cv2.INTER_AREA)
         inputs["points"] = np.array(points or [(0, 0, PointKind.NOTHING)], np.float32)
-        logits, qualities, pointers, visibility = self._decode(inputs)
+        logits, qualities, pointers, visibility = self._get_part("decoder", features.side)(inputs)
         return [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility[0] > 0)) for n in range(4)]
 
     def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
         """Return the memory of a given mask, which counts as certain, or of one that the network has proposed."""
-        size = (4 * features.mask_side,) * 2
+        size = features.side, features.side
         if isinstance(mask, Proposal):
             pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, size) / 2)) / 2
         else:
             pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
             probability = (cv2.resize(mask, size) > 0).astype(np.float32)
-        return Memory(self._memorize({"coarse": features.coarse.astype(np.float32), "mask": probability})[0], pointer)
+        inputs: Inputs = {"coarse": features.coarse.astype(np.float32), "mask": probability}
+        return Memory(self._get_part("memory_encoder", features.side)(inputs)[0], pointer)
+
+    def _get_part(self, part: str, side: int) -> NetworkFunction:
+        return (self._small if side == SMALL_SIDE else self._large)[part]
+
+
+def _to_square(image: NDArray[np.uint8], side: int) -> NDArray[np.uint8]:
+    """Resize an image. Where a side shrinks much, its pixels are averaged: interpolation would skip thin lines."""
+    height, width = image.shape[:2]
+    if min(height, width) > side or max(height, width) > _MAX_INTERPOLATED * side:
+        image = np.asarray(
+            cv2.resize(image, (min(width, side), min(height, side)), interpolation=cv2.INTER_AREA), np.uint8
+        )
+    return np.asarray(cv2.resize(image, (side, side), interpolation=cv2.INTER_CUBIC), np.uint8)
 
 
 load_sam2 = cache(Sam2)

@@ -66,18 +66,41 @@ class TrackingRules:
     max_objects: int = 6
     # number of bystanders at one time that are to be hidden
     max_hidden: int = 24
-    # disagreement of two key frames from which on the frame in their middle becomes one: the diameter of a disk as a
-    # fraction of the diagonal, or an area as a fraction of that of the objects
+    # disagreement of two frames' masks that is a gap of 1: the diameter of a disk as a fraction of the diagonal, or an
+    # area as a fraction of that of the objects
     max_gap_thickness: float = 0.025
     max_gap_area: float = 0.15
-    # disagreement, as a fraction of those limits, up to which the next key frame may be left out
-    calm_gap: float = 0.4
-    # the same that a key frame is worth where much of the picture moves
-    motion_urgency: float = 1.5
-    # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
-    # runs of SAM 2's encoder
-    allowance: float = 3
-    max_savings: float = 48
+    # frames from which on the next key frame is due, and up to which it may be left out
+    key_distance: int = 10
+    calm_distance: int = 24
+    # gap of the last interval, per frame, up to which one key frame is left out, and up to which a second one is
+    steady_gap: float = 0.075
+    calm_gap: float = 0.02
+    # gap from which on filling takes a small close-up, and the fraction of an interval's frames that may get one
+    small_gap: float = 0.8
+    small_share: float = 0.3
 
 
 TRACKING = TrackingRules()
+
+
+@dataclass(frozen=True)
+class KeyFramePace:
+    """How many key frames the tracker takes. Gaps are those of `isomer.objects.tracking.gaps`."""
+
+    # whether it takes all that motion asks for, instead of few with small close-ups between them
+    is_dense: bool
+    # gap from which on the frame in the middle of two key frames becomes one
+    max_gap: float
+    # multiple of that gap that a key frame is worth where much of the picture moves
+    motion_urgency: float
+    # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
+    # runs of SAM 2's encoder
+    allowance: float
+    max_savings: float
+
+
+SPARSE = KeyFramePace(is_dense=False, max_gap=2.5, motion_urgency=3, allowance=1.5, max_savings=24)
+"""The pace of the default."""
+DENSE = KeyFramePace(is_dense=True, max_gap=1, motion_urgency=1.5, allowance=3, max_savings=48)
+"""The pace for the best quality, and for hiding, where no limb may be late."""

@@ -35,7 +35,8 @@ class QualityPreset:
     # weight of detail in the tracker's key frames; up to 0.5 it changes a mask only where SAM 2 is the less sure one
     key_detail: float = 0.0
     memories: int = 1  # number of recent key frames by which the tracker finds an object
-    max_gap: float = 1.0  # disagreement of two key frames that the flow may bridge, as a multiple of the usual one
+    has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
+    max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
 
     @property
     def detail_network(self) -> str:
@@ -59,7 +60,14 @@ QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, tracking=0),
     "default": QualityPreset(),
     "best": QualityPreset(
-        key_interval=6, passes=3, tracking=672, seeks_objects=True, key_detail=0.3, memories=3, max_gap=0.5
+        key_interval=6,
+        passes=3,
+        tracking=672,
+        seeks_objects=True,
+        key_detail=0.3,
+        memories=3,
+        max_gap=0.5,
+        has_dense_keys=True,
     ),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""

@@ -108,13 +108,13 @@ def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1, threads
 def _open_tested(name: str, runtime: Runtime, workers: int, threads: int | None) -> Backend:
     """Return a model of the package on the processor, in the way that its self-test selects."""
     from isomer.runtime.self_test import select_way
-    from isomer.runtime.ways import Graph, list_ways
+    from isomer.runtime.ways import BundledGraph, list_ways
 
     def open_in(way: Way) -> Backend:
         model = (way.precision == "int8" and graph.int8_path) or name
         return _open(model, Runtime(way.backend, "cpu", way.precision), workers, threads)
 
-    graph = Graph(name)
+    graph = BundledGraph(name)
     return open_in(select_way(graph, list_ways(graph, runtime), lambda way: _to_function(open_in(way))))
 
 

@@ -12,6 +12,7 @@ from functools import cache
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.runtime.machine import is_x86
 from isomer.runtime.openvino_core import core, ov, skip_rounding
 
 _DEQUANTIZATION = ("Convert", "Multiply", "Reshape", "Subtract")
@@ -21,7 +22,19 @@ _PER_CHANNEL = -1, 1, 1, 1
 
 def adapt_to_processor(model: ov.Model) -> ov.Model:
     """Return a model of ONNX with 8-bit matrices in the form that this processor runs fastest."""
+    if not is_x86():
+        return keep_attention_in_float(model)
     return model if _has_matrix_kernel() else to_convolutions(model)
+
+
+def keep_attention_in_float(model: ov.Model) -> ov.Model:
+    """Let products without 8-bit weights compute in floating point: among many cells, most attention rounds to 0."""
+    for node in model.get_ordered_ops():
+        if node.get_type_name() == "MatMul" and not _read_weights(node):
+            for rounding in _find_roundings(node):
+                skip_rounding(rounding)
+    model.validate_nodes_and_infer_types()
+    return model
 
 
 def to_convolutions(model: ov.Model) -> ov.Model:

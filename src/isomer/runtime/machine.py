@@ -15,6 +15,7 @@ _CPU_INFO = Path("/proc/cpuinfo")
 # Control groups limit containers, services and the jobs of a scheduler.
 _OWN_GROUPS = Path("/proc/self/cgroup")
 _GROUPS = Path("/sys/fs/cgroup")
+_MAX_WORKERS = 8
 _NO_MEMORY = re.compile("bad.alloc|(failed to|can.?n?o?t) allocate|out of memory", re.IGNORECASE)
 
 
@@ -23,6 +24,11 @@ def processor() -> str:
     lines = _CPU_INFO.read_text().splitlines() if _CPU_INFO.is_file() else []
     names = [line.partition(":")[2].strip() for line in lines if line.startswith("model name")]
     return names[0] if names else platform.processor()
+
+
+def is_x86() -> bool:
+    """Whether the processor is of the kind that Intel and AMD make."""
+    return platform.machine() in ("x86_64", "AMD64")
 
 
 def describe_processor() -> list[str]:
@@ -39,6 +45,11 @@ def usable_cores() -> int:
         if times := _read_numbers(group / "cpu.max", group / "cpu.cfs_quota_us", group / "cpu.cfs_period_us"):
             limits.append(math.ceil(times[0] / times[1]))
     return min(limits)
+
+
+def count_workers() -> int:
+    """Return the number of tasks to compute side by side: one per core, but each needs memory."""
+    return min(usable_cores(), _MAX_WORKERS)
 
 
 def memory_limit() -> int | None:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cache, lru_cache, partial
 from pathlib import Path
-from threading import Lock
+from threading import Lock, Semaphore
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,7 +20,7 @@ from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.onnx_file import add_weights, remove_rounding
 from isomer.runtime.probes import Inputs
 from isomer.runtime.self_test import Fallback, NetworkFunction, no_way, run_on_device, select_way
-from isomer.runtime.ways import Graph, Way, find_device_way, list_ways
+from isomer.runtime.ways import BundledGraph, Way, find_device_way, list_ways
 from isomer.weights import NETWORKS
 
 __all__ = ["Inputs", "NetworkFunction", "load_network", "prepare_graph"]
@@ -30,7 +30,9 @@ _HINTS = {"bfloat16": "bf16", "float16": "f16"}  # OpenVINO's names; layers besi
 _log = logging.getLogger(__name__)
 
 
-def load_network(name: str, runtime: Runtime, part: str = "", *, threads: int | None = None) -> NetworkFunction:
+def load_network(
+    name: str, runtime: Runtime, part: str = "", *, threads: int | None = None, streams: int = 1
+) -> NetworkFunction:
     """Load a network. Where it fails its self-test, another device, precision or backend runs it, with a note.
 
     Args:
@@ -38,6 +40,7 @@ def load_network(name: str, runtime: Runtime, part: str = "", *, threads: int | 
         runtime: Backend, device and precision. PyTorch runs only the main network; its device applies here too.
         part: Which file of a network that has several.
         threads: Number of threads on the processor; by default one per core.
+        streams: Number of calls that OpenVINO computes at once, each with its share of these threads.
 
     Raises:
         InputError: The weights cannot be downloaded, or their license rules out the runtime's commercial use.
@@ -45,9 +48,9 @@ def load_network(name: str, runtime: Runtime, part: str = "", *, threads: int | 
     """
     if runtime.commercial and not NETWORKS[name].license.allows_commercial_use:
         raise InputError(f"{name}: these weights are not for commercial use; leave out commercial=True")
-    graph, target = Graph(name, part), runtime.on_device()
+    graph, target = BundledGraph(name, part), runtime.on_device()
     require(f"the network {name}", runtime.on_cpu().backend, runtime.on_cpu().package)
-    load = prepare_graph(graph, threads)
+    load = prepare_graph(graph, threads, streams)
 
     def load_on_cpu(precision: str = runtime.precision) -> NetworkFunction:
         return _load_on_cpu(graph, list_ways(graph, replace(runtime, precision=precision)), load)
@@ -61,7 +64,9 @@ def load_network(name: str, runtime: Runtime, part: str = "", *, threads: int | 
     return run_on_device(name, target.device, partial(load, way), load_on_cpu, partial(load_on_cpu, "float"))
 
 
-def prepare_graph(graph: Graph, threads: int | None = None) -> Callable[[Way], NetworkFunction]:
+def prepare_graph(
+    graph: BundledGraph, threads: int | None = None, streams: int = 1
+) -> Callable[[Way], NetworkFunction]:
     """Fetch the weights of a graph, and return a function that loads it in one way, without a test.
 
     Raises:
@@ -76,13 +81,13 @@ def prepare_graph(graph: Graph, threads: int | None = None) -> Callable[[Way], N
             return _load_in_onnxruntime(
                 remove_rounding(graph.path.read_bytes()) if has_rounding else source, way, threads
             )
-        return _load_in_openvino((way.precision == "int8" and graph.int8_path) or source, way, threads)
+        return _load_in_openvino((way.precision == "int8" and graph.int8_path) or source, way, threads, streams)
 
     return load
 
 
 def _load_on_cpu(
-    graph: Graph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]
+    graph: BundledGraph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]
 ) -> NetworkFunction:
     """Return the graph in the way that its test selects. A way can still fail later, for another shape."""
     select = cache(partial(select_way, graph, groups, load))
@@ -106,7 +111,7 @@ def _note_missing_device(device: str) -> None:
     _log.warning("%s: not available in OpenVINO or ONNX Runtime; the processor runs the smaller networks", device)
 
 
-def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None) -> NetworkFunction:
+def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams: int) -> NetworkFunction:
     from isomer.runtime.arm_faults import avoid_joined_conversions
     from isomer.runtime.integer_matrices import adapt_to_processor
     from isomer.runtime.openvino_core import compile_model, core, ov, to_float
@@ -117,12 +122,14 @@ def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None) -> Netw
     if way.device == "cpu" and threads:
         # With pinning, all processes of a pool would use the first core.
         settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
-    lock = Lock()  # a request runs one inference at a time
+    if way.device == "cpu" and streams > 1:
+        settings["NUM_STREAMS"] = streams
+    lock, free_streams = Lock(), Semaphore(streams)
     # One ONNX file serves integers and floats, which the settings do not tell apart.
     folder = derive_folder(get_network_folder(path, ("openvino",)), way.precision) if isinstance(path, Path) else None
 
     @lru_cache(maxsize=4)
-    def request_for(**shapes: tuple[int, ...]) -> ov.InferRequest:
+    def compile_for(**shapes: tuple[int, ...]) -> tuple[ov.CompiledModel, list[ov.InferRequest]]:
         def read() -> ov.Model:
             network = avoid_joined_conversions(core().read_model(path))
             if way.precision != "int8":
@@ -133,12 +140,15 @@ def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None) -> Netw
                 network.reshape({name: ov.PartialShape(list(shape)) for name, shape in shapes.items()})
             return network
 
-        return compile_model(read, shapes, way.device, settings, folder).create_infer_request()
+        return compile_model(read, shapes, way.device, settings, folder), []  # with its idle requests
 
     def run(inputs: Inputs) -> list[NDArray[np.float32]]:
-        with lock, report_lack_of_memory():
-            request = request_for(**{name: values.shape for name, values in inputs.items() if not way.has_open_shapes})
+        with free_streams, report_lack_of_memory():
+            with lock:
+                compiled, idle = compile_for(**{name: x.shape for name, x in inputs.items() if not way.has_open_shapes})
+                request = idle.pop() if idle else compiled.create_infer_request()
             outputs = list(request.infer(inputs, share_inputs=True).to_tuple())
+            idle.append(request)
         if way.precision == "float16" and not all(np.isfinite(values).all() for values in outputs):
             raise OverflowError("its values are too large")
         return outputs

@@ -20,7 +20,7 @@ from isomer.runtime.cache import derive_folder, get_network_folder, load_or_crea
 from isomer.runtime.devices import Runtime
 from isomer.runtime.machine import describe_processor
 from isomer.runtime.probes import Inputs, compare_samples, create_probe, measure_error, take_samples
-from isomer.runtime.ways import Graph, Way
+from isomer.runtime.ways import BundledGraph, Way
 
 NetworkFunction = Callable[[Inputs], list[NDArray[np.float32]]]
 """Function from the inputs by name to the outputs; several threads may call it."""
@@ -35,7 +35,7 @@ _CHOICE = "way.json"
 _log = logging.getLogger(__name__)
 
 
-def check_way(graph: Graph, way: Way, run: NetworkFunction) -> float:
+def check_way(graph: BundledGraph, way: Way, run: NetworkFunction) -> float:
     """Run the probe of a graph, and return the result of `compare_samples`.
 
     Raises:
@@ -49,7 +49,7 @@ def check_way(graph: Graph, way: Way, run: NetworkFunction) -> float:
     return error
 
 
-def select_way(graph: Graph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]) -> Way:
+def select_way(graph: BundledGraph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]) -> Way:
     """Return the fastest way that passes the test, of the first group that has one; see `list_ways`.
 
     The choice is stored, so that a machine gives the same bytes in every run. If it cannot be, nothing is timed.
@@ -69,7 +69,7 @@ def select_way(graph: Graph, groups: Sequence[Sequence[Way]], load: Callable[[Wa
     )
 
 
-def _test_ways(graph: Graph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]) -> Way:
+def _test_ways(graph: BundledGraph, groups: Sequence[Sequence[Way]], load: Callable[[Way], NetworkFunction]) -> Way:
     problems = []
     for group in groups:
         best, best_time = None, float("inf")
@@ -91,14 +91,14 @@ def _test_ways(graph: Graph, groups: Sequence[Sequence[Way]], load: Callable[[Wa
     raise no_way(graph, problems[-1], groups)
 
 
-def no_way(graph: Graph, problem: str, groups: Sequence[Sequence[Way]]) -> InputError:
+def no_way(graph: BundledGraph, problem: str, groups: Sequence[Sequence[Way]]) -> InputError:
     """Return the error for a graph that fails in all ways."""
     missing = {"onnx", "openvino"} - {way.backend for group in groups for way in group}
     remedy = f"for another backend, {how_to_install(min(missing))}" if missing else "report this with isomer doctor"
     return InputError(f"{graph}: fails on this processor ({problem}); {remedy}")
 
 
-def _measure_time(graph: Graph, run: NetworkFunction) -> float:
+def _measure_time(graph: BundledGraph, run: NetworkFunction) -> float:
     """Return the seconds of the fastest of a few runs, which other programs disturb least."""
     probe, times = create_probe(str(graph)) or {}, list[float]()
     while len(times) < _TIMED_RUNS and sum(times) < _TIMED_SECONDS:

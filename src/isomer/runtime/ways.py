@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-import platform
 from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple
 
 from isomer.runtime.devices import Runtime
+from isomer.runtime.machine import is_x86
 from isomer.weights import NETWORKS
 
 _BACKENDS = {"openvino": "OpenVINO", "onnx": "ONNX Runtime"}
 _NO_FLOAT16 = ("sam2_encoder",)  # graphs whose results on Arm are a quarter off in it, far more than in integers
 
 
-class Graph(NamedTuple):
+class BundledGraph(NamedTuple):
     """One graph of a network in `isomer.weights.NETWORKS`."""
 
     name: str
@@ -57,17 +57,17 @@ class Way(NamedTuple):
         return f"{_BACKENDS[self.backend]} in {self.precision}{' with open shapes' * self.has_open_shapes}"
 
 
-def list_graphs() -> list[Graph]:
+def list_graphs() -> list[BundledGraph]:
     """Return the graphs of all networks."""
     return [
-        Graph(name, file.removesuffix(".onnx"))
+        BundledGraph(name, file.removesuffix(".onnx"))
         for name, spec in NETWORKS.items()
         for file in spec.files
         if file.endswith(".onnx")
     ]
 
 
-def list_ways(graph: Graph, runtime: Runtime) -> list[list[Way]]:
+def list_ways(graph: BundledGraph, runtime: Runtime) -> list[list[Way]]:
     """Return the ways on the processor, in groups. A group is tried only if all ways of the earlier ones fail.
 
     The ways of one group differ in their precision, and the fastest one of this machine is meant.
@@ -75,14 +75,14 @@ def list_ways(graph: Graph, runtime: Runtime) -> list[list[Way]]:
     backend = runtime.on_cpu().backend
     has_open_shapes = backend == "openvino" and graph.path.name in NETWORKS[graph.name].open_shapes
     ways = [Way(backend, "cpu", name, has_open_shapes) for name in _list_precisions(graph, runtime, backend)]
-    groups = [ways] if runtime.precision == "auto" and not _is_x86() else [[way] for way in ways]
+    groups = [ways] if runtime.precision == "auto" and not is_x86() else [[way] for way in ways]
     if has_open_shapes:
         groups.append([Way(backend, "cpu", "float32")])
     other = Runtime("onnx" if backend == "openvino" else "openvino")
     return [*groups, [Way(other.backend, "cpu", "float32")]] if find_spec(other.package) else groups
 
 
-def find_device_way(graph: Graph, target: Runtime) -> Way:
+def find_device_way(graph: BundledGraph, target: Runtime) -> Way:
     """Return the way on a device, which `Runtime.on_device` has found. Integers would only cost time there."""
     if target.backend == "onnx":
         return Way("onnx", target.device, "float32")
@@ -91,7 +91,7 @@ def find_device_way(graph: Graph, target: Runtime) -> Way:
     return Way("openvino", target.device, "float16" if is_half else "float32", has_open_shapes)
 
 
-def _list_precisions(graph: Graph, runtime: Runtime, backend: str) -> list[str]:
+def _list_precisions(graph: BundledGraph, runtime: Runtime, backend: str) -> list[str]:
     """Return the number formats that a runtime allows, in the order of their speed on Intel and AMD processors."""
     if runtime.precision == "float":
         return ["float32"]
@@ -101,11 +101,7 @@ def _list_precisions(graph: Graph, runtime: Runtime, backend: str) -> list[str]:
 
     # With PyTorch as the backend, results are the reference for the others.
     integers = ["int8"] if graph.int8_path and runtime.backend != "torch" else []
-    half, capability = ("bfloat16", "BF16") if _is_x86() else ("float16", "FP16")
-    is_exact = graph.allows_half and (_is_x86() or str(graph) not in _NO_FLOAT16)
+    half, capability = ("bfloat16", "BF16") if is_x86() else ("float16", "FP16")
+    is_exact = graph.allows_half and (is_x86() or str(graph) not in _NO_FLOAT16)
     has_half = is_exact and capability in core().get_property("CPU", "OPTIMIZATION_CAPABILITIES")
     return [*integers, *[half] * has_half, "float32"]
-
-
-def _is_x86() -> bool:
-    return platform.machine() in ("x86_64", "AMD64")

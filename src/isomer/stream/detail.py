@@ -16,7 +16,7 @@ from isomer.masks import Probability, Window, to_probability
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
 from isomer.runtime import Runtime
-from isomer.runtime.machine import usable_cores
+from isomer.runtime.machine import count_workers, usable_cores
 from isomer.runtime.network import Inputs, load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
@@ -35,12 +35,16 @@ class DetailRefiner:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.
         runtime: Backend, device and precision.
         name: Name of the weights.
+        is_parallel: Whether several threads call it at once, each for one core.
     """
 
-    def __init__(self, size: int, runtime: Runtime = Runtime(), name: str = "free_detail") -> None:
+    def __init__(
+        self, size: int, runtime: Runtime = Runtime(), name: str = "free_detail", *, is_parallel: bool = False
+    ) -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
-        threads = max(usable_cores() // 2, 1)  # the other stages need the rest
-        self._network = load_network(name, runtime, threads=threads) if size else None
+        streams = count_workers() if is_parallel else 1
+        threads = streams if is_parallel else max(usable_cores() // 2, 1)  # the other stages need the rest
+        self._network = load_network(name, runtime, threads=threads, streams=streams) if size else None
 
     @property
     def is_on(self) -> bool:

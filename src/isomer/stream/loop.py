@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Generator, Iterator
 from contextlib import closing
 from functools import partial
-from itertools import starmap
+from itertools import chain, starmap
 from typing import NamedTuple, TypeVar
 
 import numpy as np
@@ -18,9 +18,10 @@ from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.media.reading.sampling import chain_frames
+from isomer.objects.tracking.filling import Filler
 from isomer.objects.tracking.named import Search
 from isomer.options import SegmenterOptions
-from isomer.runtime.machine import usable_cores
+from isomer.runtime.machine import count_workers, usable_cores
 from isomer.stream.cropping import restore_maps
 from isomer.stream.faint_objects import add_all_traces, add_faint_objects
 from isomer.stream.frame_maps import FrameMaps
@@ -35,7 +36,8 @@ from isomer.stream.smoothing import smooth
 from isomer.stream.still_frames import settle_maps
 from isomer.stream.stream_networks import StreamNetworks
 from isomer.stream.tracked_detail import TrackedDetail
-from isomer.stream.tracked_frames import track_frames
+from isomer.stream.tracked_frames import choose_pace, track_frames
+from isomer.stream.tracked_intervals import fill_interval
 from isomer.system.prefetch import Stages
 from isomer.system.timing import timed_items
 
@@ -111,17 +113,21 @@ class _VideoState(Stages):
             inputs = prepared.network_input or networks.inputs.create_input(prepared.frame, earlier)
             return self._memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
 
-        maps = track_frames(
-            timed_items("cuts", self.prefetch(networks.inputs.prepare(frames))),
+        intervals = track_frames(
+            self.prefetch(timed_items("cuts", networks.inputs.prepare(frames))),
             propose,
             networks.sam,
-            TrackedDetail(networks.detail, preset.key_detail),
             preset,
             has_objects=task.has_objects,
             first_position=task.first_position,
             search=task.search._replace(detect=networks.detect),
         )
-        return (item._replace(frame=self._fetch(item.frame)) for item in timed_items("tracking", maps))
+        filler = Filler(
+            TrackedDetail(networks.detail, preset.key_detail),
+            None if choose_pace(preset, task.search).is_dense else networks.sam,
+        )
+        filled = self.map(partial(fill_interval, filler), timed_items("tracking", intervals), count_workers())
+        return (item._replace(frame=self._fetch(item.frame)) for item in chain.from_iterable(filled))
 
     def interpolate(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:
         """Take the main network's maps of the key frames, and fill in the frames between them."""

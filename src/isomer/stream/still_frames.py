@@ -7,8 +7,7 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 
 from isomer.flow import ANCHOR_INTERVAL
-from isomer.flow.cuts import is_blank, is_repeated
-from isomer.media import Frame
+from isomer.flow.cuts import is_blank, is_repeated_frame
 from isomer.stream.frame_maps import FrameMaps
 
 
@@ -24,13 +23,8 @@ def settle_maps(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
         if is_blank(maps.frame.decoded):
             empty = np.zeros_like(maps.values)
             yield maps._replace(values=empty, main_values=empty)
-        elif held and _shows_the_same(held.frame, maps.frame):
+        elif held and is_repeated_frame(held.frame, maps.frame):
             yield maps._replace(values=held.values, main_values=held.main_values, owners=held.owners)
         else:
             held = maps
             yield maps
-
-
-def _shows_the_same(first: Frame, second: Frame) -> bool:
-    planes, others = first.decoded.planes, second.decoded.planes
-    return len(planes) == len(others) and all(map(is_repeated, planes, others))

@@ -37,15 +37,17 @@ class StreamNetworks:
     def __init__(self, options: SegmenterOptions) -> None:
         preset, runtime, backend = options.preset_values, Runtime.from_options(options), options.backend
         if isinstance(backend, str):
-            # Beside other networks it leaves them cores: threads that wait for a busy one waste their own.
-            threads = max(usable_cores() // 2, 1) if preset.detail or preset.appearance else None
+            # Beside other networks it leaves them cores: threads that wait for a busy one waste their own. With
+            # SAM 2 it takes turns.
+            is_beside = preset.appearance or (preset.detail and not preset.tracking)
+            threads = max(usable_cores() // 2, 1) if is_beside else None
             backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
         estimator = create_flow(preset.flow, runtime) if isinstance(preset.flow, str) else preset.flow
         self.inputs = InputBuilder(estimator, preset, backend.stride, options.max_step)
         self.main = BatchRunner(backend, options.batch, preset.views)
         side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
         self.second_opinion = load_appearance_network(runtime, side) if preset.appearance else None
-        self.detail = DetailRefiner(preset.detail, runtime, preset.detail_network)
+        self.detail = DetailRefiner(preset.detail, runtime, preset.detail_network, is_parallel=bool(preset.tracking))
         self.sam = load_sam2(runtime) if preset.tracking else None
         self.detect = try_detector(runtime, "quality best") if preset.tracking and preset.seeks_objects else None
         self.edges = {

@@ -5,11 +5,11 @@ from __future__ import annotations
 import cv2
 import numpy as np
 
-from isomer.flow.correspondence import IntermediateFrame
-from isomer.flow.frame_window import HeldFrames
-from isomer.flow.interpolation import interpolate_object
-from isomer.flow.warp import carry_map, resize_map
+from isomer.flow.frame_window import FrameWindow
+from isomer.flow.interpolation import Interpolator
+from isomer.flow.warp import resize_map
 from isomer.masks import Probability, label_regions, remove_regions
+from isomer.objects.tracking.filling import Detail
 from isomer.stream import map_memory
 from isomer.stream.detail import DetailRefiner
 from isomer.stream.interpolated_frames import measure_doubt
@@ -20,7 +20,7 @@ _NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two map
 _SPECK, _SPECK_SHARE = 24, 0.01  # area of a speck, at most: in pixels, and as a fraction of that of all objects
 
 
-class TrackedDetail:
+class TrackedDetail(Detail):
     """Draws the frames of the tracker.
 
     Args:
@@ -32,7 +32,7 @@ class TrackedDetail:
         self._refiner, self._key_weight = refiner, key_weight
 
     @timed("detail")
-    def draw_key(self, frames: HeldFrames, position: int, rough: Probability) -> Probability:
+    def draw_key(self, frames: FrameWindow, position: int, rough: Probability) -> Probability:
         """Return the map of a key frame. Its neighbors show what moves, such as a twig in front of the object."""
         if not (self._key_weight and self._refiner.is_on):
             return rough
@@ -40,21 +40,33 @@ class TrackedDetail:
         detailed = resize_map(self._refiner(frames.frame(position).decoded, rough, neighbors), *rough.shape)
         return np.asarray(rough + np.float32(self._key_weight) * (detailed - rough), np.float32)
 
-    @timed("interpolation")
-    def fill(self, before: Probability, after: Probability, between: IntermediateFrame) -> Probability:
-        """Return the map of a frame between two key frames, with detail where both disagree and the flow fails."""
-        rough, links = interpolate_object(before, after, between), (between.to_before, between.to_after)
+    def draw_small(
+        self, interpolator: Interpolator, before: Probability, after: Probability, rough: Probability
+    ) -> Probability:
+        """Return the map of a frame that has a small close-up. Its outline is coarse, so detail counts everywhere."""
+        return self._refine(interpolator, before, after, rough) if self._refiner.is_on else rough
+
+    def draw_between(self, interpolator: Interpolator, before: Probability, after: Probability) -> Probability:
+        """Return the map of a frame between two with maps, with detail where both disagree and the flow fails."""
+        carried = interpolator.carry(before, after)
+        rough, between = interpolator.draw_object(before, after, carried), interpolator.between
         if not self._refiner.is_on or measure_doubt(before, after, between) <= map_memory.RULES.max_outline_doubt:
             return rough
         rough = _remove_specks(rough)
-        disagreement = cv2.absdiff(carry_map(before, links[0].flow), carry_map(after, links[1].flow))
-        doubt = np.asarray(1 - cv2.blur(np.maximum(links[0].confidence, links[1].confidence), (5, 5)), np.float32)
-        weight = 2 * cv2.blur(cv2.dilate(disagreement, _NEAR), _NEAR.shape) * resize_map(doubt, *rough.shape)
+        disagreement = cv2.blur(cv2.dilate(cv2.absdiff(*carried), _NEAR), _NEAR.shape)
+        weight = 2 * disagreement * resize_map(1 - between.measure_reliability(), *rough.shape)
         if weight.max() < _MIN_WEIGHT:
             return rough
-        with timed("detail"):
-            detailed = self._refiner(between.frame.decoded, rough, links, [(before, links[0]), (after, links[1])])
-        return np.asarray(rough + np.minimum(weight, 1) * (resize_map(detailed, *rough.shape) - rough), np.float32)
+        detailed = self._refine(interpolator, before, after, rough)
+        return np.asarray(rough + np.minimum(weight, 1) * (detailed - rough), np.float32)
+
+    @timed("detail")
+    def _refine(
+        self, interpolator: Interpolator, before: Probability, after: Probability, rough: Probability
+    ) -> Probability:
+        frame, _, *links = interpolator.between
+        known = list(zip((before, after), links, strict=True))
+        return resize_map(self._refiner(frame.decoded, rough, links, known), *rough.shape)
 
 
 def _remove_specks(probability: Probability) -> Probability:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import atexit
-from collections.abc import Generator, Iterable, Iterator
-from concurrent.futures import CancelledError, Executor, ThreadPoolExecutor
+from collections.abc import Callable, Generator, Iterable, Iterator
+from concurrent.futures import CancelledError, Executor, Future, ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from queue import SimpleQueue
 from threading import Event, Semaphore, Thread, local
@@ -13,11 +13,13 @@ from typing import TypeVar
 from isomer.errors import ArgumentError
 
 T = TypeVar("T")
+U = TypeVar("U")
 
 _EXIT_SECONDS = 5
 """How long the end of the interpreter waits for the item in progress."""
 _START_SECONDS = 1
 """How long the end of a stream waits for its thread to start."""
+_NO_THREADS = "cannot start more threads; use ahead=0"
 
 
 class _StageState(local):
@@ -47,6 +49,29 @@ class Stages(ExitStack):
     def prefetch(self, items: Iterable[T], ahead: int | None = None) -> Iterator[T]:
         """Add a stage that prepares the items; `ahead` replaces that of the pipeline."""
         return self.enter_context(closing(prefetch(items, self.ahead if ahead is None else ahead)))
+
+    def map(self, function: Callable[[T], U], items: Iterable[T], workers: int) -> Iterator[U]:
+        """Add a stage that applies a function to several items at once, and returns the results in order.
+
+        The items come from a thread of their own, which waits while all workers are busy or their results unread.
+        """
+        if not self.ahead or workers == 1:
+            return map(function, items)
+        stopped, executor = Event(), ThreadPoolExecutor(workers, "isomer-worker")
+        self.callback(executor.shutdown, cancel_futures=True)
+        self.callback(stopped.set)
+
+        def work(stops: tuple[Event, ...], item: T) -> U:
+            _state.stops = (*stops, stopped)
+            return function(item)
+
+        def submit(item: T) -> Future[U]:
+            try:
+                return executor.submit(work, _state.stops, item)
+            except RuntimeError as error:
+                raise ArgumentError("ahead", self.ahead, _NO_THREADS) from error
+
+        return map(Future.result, self.prefetch(map(submit, items), workers))
 
     def add_executor(self) -> Executor | None:
         """Add a thread for work beside the stages that are added later; None if the pipeline has no threads."""
@@ -102,7 +127,7 @@ def prefetch(items: Iterable[T], ahead: int = 2) -> Generator[T, None, None]:
         try:
             thread.start()
         except RuntimeError as error:
-            raise ArgumentError("ahead", ahead, "cannot start more threads; use ahead=0") from error
+            raise ArgumentError("ahead", ahead, _NO_THREADS) from error
         while (result := results.get()) is not None:
             if isinstance(result, BaseException):
                 raise result

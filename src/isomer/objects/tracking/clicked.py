@@ -7,7 +7,8 @@ import numpy as np
 from isomer.masks import Mask, touched_regions
 from isomer.objects.geometry import Point, cell_at
 from isomer.objects.tracking.close_up import prefer_large
-from isomer.objects.tracking.tracks import CLICKED, KeyFrameTracker, Track
+from isomer.objects.tracking.key_tracker import KeyFrameTracker
+from isomer.objects.tracking.track import CLICKED, Track
 from isomer.objects.tracking.wholes import Proposals
 
 

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from itertools import pairwise
+from itertools import compress, pairwise
 
 import numpy as np
 
-from isomer.masks import Mask, Probability, iou, label_regions, touched_regions
+from isomer.masks import Logits, Mask, Probability, iou, label_regions, touched_regions
 from isomer.networks.detector import Detect
 from isomer.objects.detection.things import is_same_box, list_beings
 from isomer.objects.geometry import box_around, contact, coverage, draw_box, subtract
 from isomer.objects.rules import RULES, TRACKING
+from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.outline import find_core, outline_objects, select_shown
 from isomer.objects.tracking.scenery import find_motion, is_at_rest
-from isomer.objects.tracking.tracks import CLICKED, KeyFrameTracker, Track
+from isomer.objects.tracking.track import CLICKED, Track
 from isomer.objects.tracking.votes import Votes
 
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
@@ -35,6 +36,7 @@ class ObjectGroup:
         in_front: The group whose objects are none of this one.
         detect: Finds people and animals for first outlines; None for no detector.
         max_objects: Number of objects at one time that the votes may begin.
+        has_trials: Whether later candidates have to pass on small close-ups first.
 
     Attributes:
         tracker: The same tracker.
@@ -49,14 +51,22 @@ class ObjectGroup:
         in_front: ObjectGroup | None = None,
         detect: Detect | None = None,
         max_objects: int = TRACKING.max_objects,
+        has_trials: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.votes = Votes(tracker.frames)
         self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
-        self._max_objects = max_objects
+        self._max_objects, self._has_trials = max_objects, has_trials
+        self._shown: dict[int, Mask] = {}  # the last result of `read_votes`
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
+        self._needs_votes = False  # whether the last choice had too few for something large that is new
         self._is_chosen = False  # whether the shot has had an object
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
+
+    @property
+    def is_searching(self) -> bool:
+        """Whether an object may soon come: there is none yet, one is lost, or the votes have begun to show one."""
+        return not self.tracks or self._needs_votes or any(self.votes.keys[-1] not in t.logits for t in self.tracks)
 
     def advance(self, source: int, target: int) -> None:
         """Track the objects into the next key frame."""
@@ -69,6 +79,7 @@ class ObjectGroup:
         Args:
             is_end: Whether the last of these is the last of the shot.
         """
+        self._needs_votes = False
         if self.tracks:
             self.votes.collect(2 * TRACKING.vote_interval)
             if not is_end and self._agrees(self.read_votes()):
@@ -89,11 +100,9 @@ class ObjectGroup:
 
     def trace(self, tracks: Sequence[Track], position: int) -> None:
         """Track new objects from their key frame into all others that wait, back and forth."""
-        tracker, keys = self.tracker, self.votes.keys
-        for walk in keys[keys.index(position) :], keys[keys.index(position) :: -1]:
-            for source, target in pairwise(walk):
-                tracker.advance(tracks, source, target, tracker.unite(self.tracks, target) > 0.5, is_known=True)
-                self._check_jumps(tracks, source, target)
+        for source, target in self._walk(position):
+            self.tracker.advance(tracks, source, target, self.tracker.unite(self.tracks, target) > 0.5, is_known=True)
+            self._check_jumps(tracks, source, target)
 
     def add(self, track: Track) -> Track:
         """Keep a new object, which replaces its own parts from its first frame on.
@@ -117,7 +126,7 @@ class ObjectGroup:
             self.tracks.append(track)
             return track
         oldest = parts[0]
-        oldest.reference, oldest.name = track.reference, oldest.name if track.name is None else track.name
+        oldest.references, oldest.name = track.references, oldest.name if track.name is None else track.name
         oldest.logits, oldest.memories = oldest.logits | track.logits, oldest.memories | track.memories
         return oldest
 
@@ -134,11 +143,13 @@ class ObjectGroup:
         self.votes.forget_before(position)
         self._refused = {n: mask for n, mask in self._refused.items() if n >= position}
         for track in self.tracks:
-            track.forget(lambda n: n < position)
+            track.leave_behind(position, lambda n: n < position)
 
     def read_votes(self) -> dict[int, Mask]:
         """Return the masks of this group's part of the votes so far, by position."""
-        return {position: self._select(self.votes[position]) > 0.5 for position in self.votes.positions}
+        known = self._shown
+        self._shown = {n: known[n] if n in known else self._select(self.votes[n]) > 0.5 for n in self.votes.positions}
+        return self._shown
 
     def _count_voted(self) -> int:
         return sum(track.name is None for track in self.tracks)
@@ -194,6 +205,7 @@ class ObjectGroup:
         if len(new) < needed_votes:
             if is_large:  # somebody who hurries through needs the votes of more frames
                 self.votes.collect_beside(new[-1])
+                self._needs_votes = True
             return len(self.read_votes()) > len(shown)
         if not (is_large or (is_steady and self.votes.keys[-1] >= self._next_try)):
             return False
@@ -201,11 +213,16 @@ class ObjectGroup:
             self._next_try = self.votes.keys[-1] + TRACKING.retry_interval
 
         position = new[int(_CLEAR * (len(new) - 1) + 0.5)]
+
+        def is_accepted(track: Track) -> bool:
+            return self._is_confirmed(track, free, drawn, needed_votes, total_area) and not self._is_scenery(
+                track, drawn
+            )
+
         is_kept = False
-        for track in self._track_new(position, drawn[position], total_area):
-            if self._is_confirmed(track, free, drawn, needed_votes, total_area) and not self._is_scenery(track, drawn):
-                self._add_voted(track, position, track.read_masks(shown))
-                is_kept = True
+        for track in filter(is_accepted, self._track_new(position, drawn[position], total_area, is_accepted)):
+            self._add_voted(track, position, track.read_masks(shown))
+            is_kept = True
         if not is_kept:
             self._refused |= {n: self._refused.get(n, False) | cores[n] for n in shown}
         return True
@@ -269,13 +286,15 @@ class ObjectGroup:
                     n: np.logaddexp(whole.logits[n], track.logits[n]) for n in track.logits if n in whole.logits
                 }
                 around = self._unite(position) | (self._select(self.votes.average(position)) > 0.5)
-                whole.reference = self.tracker.begin(position, whole.logits[position], around).reference
+                whole.references = self.tracker.begin(position, whole.logits[position], around).references
                 whole.memories.clear()
                 return
         self.add(track)
 
-    def _track_new(self, position: int, drawn: Mask, total_area: float) -> list[Track]:
-        """Outline new objects in one key frame, and track them into all others that wait, back and forth."""
+    def _track_new(
+        self, position: int, drawn: Mask, total_area: float, is_accepted: Callable[[Track], bool]
+    ) -> list[Track]:
+        """Outline new objects in one key frame, and track those that have a chance into all others that wait."""
         tracker = self.tracker
         shown = self._select(self.votes.average(position)) > 0.5
         free = subtract(shown, drawn | self._refused.get(position, False))
@@ -285,10 +304,26 @@ class ObjectGroup:
         around = np.any([free if self._in_front else shown | drawn, *boxes], 0)
         close_up = tracker.close_up(position, around, is_finer=True)
         outlines = outline_objects(close_up, shown | drawn, free, total_area, beings)
+        del outlines[self._max_objects - self._count_voted() :]
+        if self._has_trials and self._is_chosen and outlines:  # later candidates are mostly refused
+            outlines = list(compress(outlines, map(is_accepted, self._try(outlines, position))))
         tracks = [tracker.begin(position, logits, around) for logits in outlines]
-        del tracks[self._max_objects - self._count_voted() :]
         self.trace(tracks, position)
         return tracks
+
+    def _try(self, outlines: Sequence[Logits], position: int) -> list[Track]:
+        """Return rough tracks of candidates, from small close-ups, which take a quarter of the time."""
+        tracker, around = self.tracker.create_small(), np.max(outlines, 0) > 0
+        tracks = [tracker.begin(position, logits, around) for logits in outlines]
+        for source, target in self._walk(position):
+            tracker.advance(tracks, source, target)
+            self._check_jumps(tracks, source, target)
+        return tracks
+
+    def _walk(self, position: int) -> list[tuple[int, int]]:
+        """Return the steps from a key frame into all others that wait, forth and back."""
+        keys = self.votes.keys
+        return [*pairwise(keys[keys.index(position) :]), *pairwise(keys[keys.index(position) :: -1])]
 
 
 def _count_common(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> int:

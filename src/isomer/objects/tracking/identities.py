@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 from isomer.masks import Mask
 from isomer.media.labels import MAX_ID
 from isomer.objects.color_histogram import ColorHistogram, count_colors, normalize_counts, quantize_colors
-from isomer.objects.tracking.tracks import Track
+from isomer.objects.tracking.track import Track
 
 _MIN_LIKENESS = 0.66  # fraction of two histograms that is the same if they are of one object
 

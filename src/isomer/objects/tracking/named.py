@@ -15,7 +15,7 @@ from isomer.objects.geometry import Box, Point, box_around, compare_boxes, cover
 from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.outline import outline_box
-from isomer.objects.tracking.tracks import Track
+from isomer.objects.tracking.track import Track
 
 _MIN_FIT = 0.5  # of the box of a named object to a later one of the detector; below it SAM 2 has lost the thing
 _LARGE = 0.25  # area of a box, as a fraction of the frame, from which on its outline needs a finer close-up

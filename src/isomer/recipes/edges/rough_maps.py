@@ -14,7 +14,8 @@ from isomer.masks import Mask, Probability, iou
 from isomer.networks.sam2 import SIDE, load_sam2
 from isomer.objects.geometry import box_around, spread_points
 from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp
-from isomer.objects.tracking.tracks import LAST_LOGITS, to_map
+from isomer.objects.tracking.key_tracker import LAST_LOGITS
+from isomer.objects.tracking.track import to_map
 from isomer.pipeline import Segmenter
 from isomer.synthetic.scene import Image
 

@@ -1,0 +1,88 @@
+"""The record of one tracked object: its logits and SAM 2's memories, in the key frames that wait."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+
+import numpy as np
+
+from isomer.masks import Logits, Mask, Probability, to_probability
+from isomer.networks.sam2 import Memory
+
+CLICKED = ""
+"""`Track.name` of the object that a user has chosen; it never ends."""
+MIN_OVERLAP = 0.05
+"""Fraction of a mask that has to be where it is expected; with less the object has jumped."""
+_HAIR = np.float32(0.4)  # added to the logits of a map, because SAM 2's outline runs inside hair and fur
+
+
+@dataclass(eq=False)
+class Track:
+    """One object. It is outlined in one frame, and found in each other key frame by that frame and by recent ones.
+
+    Attributes:
+        references: Memories of the frames in which it was outlined; more than one only from a user's prompts.
+        logits: Its logits by position, in the key frames in which it is visible. An array never changes.
+        memories: For those frames, except that of a reference, functions that return the memory. Many are never read.
+        name: What the detector has called it, `CLICKED`, or None if only the votes begin and end it.
+    """
+
+    references: list[Memory]
+    logits: dict[int, Logits]
+    memories: dict[int, Callable[[], Memory]] = field(default_factory=dict)
+    name: str | None = None
+    _maps: dict[int, tuple[Logits, Probability]] = field(default_factory=dict, repr=False)
+
+    def read_masks(self, positions: Iterable[int]) -> dict[int, Mask]:
+        """Return its masks by position, in those of some key frames in which it is visible."""
+        return {position: self.logits[position] > 0 for position in positions if position in self.logits}
+
+    def read_map(self, position: int) -> Probability:
+        """Return its map in a key frame in which it is visible."""
+        logits = self.logits[position]
+        if position not in self._maps or self._maps[position][0] is not logits:
+            self._maps[position] = logits, to_map(logits)
+        return self._maps[position][1]
+
+    def recall(self, source: int, target: int, count: int) -> list[Memory]:
+        """Return so many memories by which it is found in a key frame: where it comes from, then the nearest ones.
+
+        If it has left, these are of its last sightings: an arm that reaches back in is nothing like its first outline.
+        """
+        others = sorted(
+            self.memories.keys() - {source, target}, key=lambda position: (abs(position - target), position)
+        )
+        nearest = [source, *others] if source in self.logits else others
+        return [self.memories[position]() for position in nearest[:count] if position in self.memories]
+
+    def remove(self, position: int) -> None:
+        """Take it out of a key frame."""
+        self.forget(lambda other: other == position)
+
+    def forget(self, is_needless: Callable[[int], bool]) -> None:
+        """Remove what it has at some positions."""
+        self.logits = {n: logits for n, logits in self.logits.items() if not is_needless(n)}
+        self.memories = {n: memory for n, memory in self.memories.items() if not is_needless(n)}
+        self._maps = {n: pair for n, pair in self._maps.items() if n in self.logits}
+
+    def leave_behind(self, position: int, is_passed: Callable[[int], bool]) -> None:
+        """Forget the frames that tracking has passed on its way to a position, except a lost object's last sighting."""
+        last = min(self.memories, key=lambda other: abs(other - position), default=None)
+        sighting = {} if last is None else {last: self.memories[last]}
+        self.forget(is_passed)
+        if not self.logits:
+            self.memories = sighting
+
+
+def to_map(logits: Logits) -> Probability:
+    """Return the map of an object."""
+    return to_probability(logits + _HAIR)
+
+
+def unite(maps: Iterable[Probability], shape: tuple[int, int]) -> Probability:
+    """Return the map of several objects. It is a sum, so that no seam shows where they touch."""
+    total = np.zeros(shape, np.float32)
+    for values in maps:
+        total += values
+    return np.minimum(total, 1, out=total)

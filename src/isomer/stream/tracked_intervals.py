@@ -1,0 +1,92 @@
+"""The intervals that the tracker has finished, and the maps of their frames. Several are filled at once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+import numpy as np
+
+from isomer.flow.frame_window import HeldFrames
+from isomer.flow.warp import resize_map
+from isomer.masks import probability_to_uint8
+from isomer.media import Frame, LabelMap
+from isomer.objects.tracking.filling import FilledFrame, Filler, FinishedFrame
+from isomer.objects.tracking.track import Track
+from isomer.objects.video_objects import tracking_size
+from isomer.stream.frame_maps import FrameMaps
+
+_SURE, _SURE_STEP = 0.9, 0.001  # probability above which objects rank by size, and the difference of two ranks
+
+
+class Owner(NamedTuple):
+    """An object's ID, and its rank by area from 0 for the smallest."""
+
+    id: int
+    rank: int
+
+
+class Interval(NamedTuple):
+    """The frames from one key frame to the next, without that; or a single frame. It shares nothing that changes.
+
+    Attributes:
+        frames: The frames, with their neighbors.
+        keys: The key frames at its ends and any between them: of the main objects, then perhaps of the bystanders.
+        starts_shot: Whether its first frame is the first of a shot.
+        owners: The visible objects; None if no IDs are needed.
+        names: Names of objects by ID.
+    """
+
+    frames: HeldFrames
+    keys: Sequence[Sequence[FinishedFrame]]
+    starts_shot: bool
+    owners: Mapping[Track, Owner] | None = None
+    names: Mapping[int, str] = {}
+
+    @classmethod
+    def create_empty(cls, frame: Frame, starts_shot: bool, has_objects: bool) -> Interval:
+        """Return the interval of one frame without objects."""
+        frames = HeldFrames(cached_frames=0)
+        frames.add(0, frame)
+        return cls(frames, [[FinishedFrame(0, {}, tracking_size(frame))]], starts_shot, {} if has_objects else None)
+
+    @property
+    def positions(self) -> range:
+        """Positions of its frames in their shot."""
+        first, last = self.keys[0][0].position, self.keys[0][-1].position
+        return range(first, max(last, first + 1))
+
+
+def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
+    """Return the maps of an interval's frames."""
+    groups = [_fill_group(filler, interval, keys) for keys in interval.keys]
+    maps: list[FrameMaps] = []
+    for position, (main, *bystanders) in zip(interval.positions, zip(*groups, strict=True), strict=True):
+        values = main_values = probability_to_uint8(main.united)
+        if any(others.united.any() for others in bystanders):
+            values = probability_to_uint8(main.united + bystanders[0].united)
+        frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
+        owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
+        maps.append(FrameMaps(frame, values, main_values, starts_shot, owners, interval.names))
+    return maps
+
+
+def _fill_group(filler: Filler, interval: Interval, keys: Sequence[FinishedFrame]) -> Iterator[FilledFrame]:
+    owners = interval.owners or {}
+    objects = [track for track in owners if len(owners) > 1 and any(track in key.logits for key in keys)]
+    if len(keys) == 1:
+        yield filler.draw(interval.frames, keys[0], objects)
+    for first, last in pairwise(keys):
+        yield from filler(interval.frames, first, last, objects)
+
+
+def _find_owners(owners: Mapping[Track, Owner], groups: Sequence[FilledFrame], frame: Frame) -> LabelMap:
+    """Return `FrameMaps.owners` of a frame."""
+    ids, shape = np.array([owner.id for owner in owners.values()] or [0], np.uint8), tracking_size(frame)
+    if len(ids) == 1:
+        return np.full(shape, ids[0])
+    maps = {track: resize_map(values, *shape) for group in groups for track, values in group.objects.items()}
+    # Where several are sure, the smallest is in front: the mask of a lap may have the cat on it too.
+    limited = [np.minimum(maps[track], np.float32(_SURE - _SURE_STEP * owner.rank)) for track, owner in owners.items()]
+    return np.asarray(ids[np.argmax(limited, 0)], np.uint8)

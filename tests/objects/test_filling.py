@@ -1,0 +1,95 @@
+"""The frames between two key frames, and the search for a lost object, with a stand-in that knows boxes by color."""
+
+from unittest.mock import patch
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, MovingBox, render_boxes
+
+from isomer.flow.dis import DISFlow
+from isomer.flow.frame_window import HeldFrames
+from isomer.masks import iou
+from isomer.networks.sam2 import SMALL_SIDE, _to_square
+from isomer.objects.tracking.filling import Filler
+from isomer.objects.tracking.key_tracker import KeyFrameTracker
+
+
+def track(sam, boxes, length):
+    """Return a tracker that has each box in the first frame, their tracks, and the true labels."""
+    frames, truths = HeldFrames(cached_frames=99), []
+    for frame, truth in render_boxes(boxes, length):
+        frames.add(frame.index, frame)
+        truths.append(truth)
+    tracker = KeyFrameTracker(sam, frames)
+    masks = [truths[0] == number for number in range(1, len(boxes) + 1)]
+    return tracker, [tracker.begin(0, np.where(mask, 8, -8).astype(np.float32), mask) for mask in masks], truths
+
+
+def fill(sam, boxes, length, has_small_steps=True):
+    """Return the filled frames with their true labels, the tracks, and the sides of the images that filling encodes."""
+    tracker, tracks, truths = track(sam, boxes, length)
+    tracker.advance(tracks, 0, length - 1, truths[-1] > 0)
+    first, last = (tracker.finish(tracks, position) for position in (0, length - 1))
+    with patch.object(sam, "encode", wraps=sam.encode) as encode:
+        filled = list(Filler(sam=sam if has_small_steps else None)(tracker.frames, first, last, tracks))
+    return list(zip(filled, truths[:-1], strict=True)), tracks, [call.args[1] for call in encode.call_args_list]
+
+
+def test_the_flow_alone_fills_a_steady_move(color_sam):
+    frames, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 9)
+    assert min(iou(filled.united > 0.5, truth == 1) for filled, truth in frames) > 0.9
+    assert sides == []
+
+
+@pytest.mark.parametrize("has_small_steps", [True, False])
+def test_small_close_ups_find_what_the_flow_loses(color_sam, has_small_steps):
+    boxes = [
+        MovingBox(RED, (60, 60), lambda n: (30 + [0, 50, 100, 150, 200][n], 10 + [0, 20, 25, 20, 0][n])),
+        MovingBox(BLUE, (50, 40), lambda n: (30 + n, 140)),
+    ]
+    frames, tracks, sides = fill(color_sam, boxes, 5, has_small_steps)
+    filled, truth = frames[2]
+    scores = [iou(filled.objects[item] > 0.5, truth == number) for number, item in enumerate(tracks, 1)]
+    assert (min(scores) > 0.8) == has_small_steps
+    assert set(sides) == ({SMALL_SIDE} if has_small_steps else set())
+
+
+def test_the_small_close_ups_of_an_interval_are_bounded(color_sam):
+    _, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 21)
+    assert 2 < len(sides) <= 2 + 2 * 6  # both key frames, and two tries in three of ten frames
+
+
+def test_the_halves_of_an_interval_use_its_flow_again(color_sam):
+    frames = track(color_sam, [MovingBox(RED, (70, 80), lambda n: (40 + 9 * n, 60))], 7)[0].frames
+    expected = frames.copy(0, 6).link(3, 6).flow
+    frames.match(0, 6)
+    with patch.object(DISFlow, "estimate_gray", side_effect=AssertionError):
+        np.testing.assert_array_equal(frames.copy(0, 6).link(3, 6).flow, expected)
+
+
+def test_a_lost_object_that_is_found_in_the_whole_frame_gets_a_close_up(color_sam):
+    box = MovingBox(RED, (23, 19), lambda n: [(40, 60), None, (251, 141)][n])
+    tracker, tracks, truths = track(color_sam, [box], 3)
+    tracker.advance(tracks, 0, 1)
+    with patch.object(color_sam, "encode", wraps=color_sam.encode) as encode:
+        tracker.advance(tracks, 1, 2)
+    whole, closer = (call.args[0].size for call in encode.call_args_list)
+    assert closer < whole / 10
+    assert iou(tracks[0].logits[2] > 0, truths[2] == 1) > 0.93
+
+
+def test_a_lost_object_keeps_its_last_sighting_however_long_it_is_away(color_sam):
+    box = MovingBox(RED, (70, 80), lambda n: (40 + 9 * n, 60) if n < 3 else None)
+    tracker, (item,), _ = track(color_sam, [box], 7)
+    for position in range(1, 7):
+        tracker.advance([item], position - 1, position)
+        item.leave_behind(position, position.__ne__)
+    assert (list(item.logits), list(item.memories), len(item.recall(6, 7, 1))) == ([], [2], 1)
+
+
+@pytest.mark.parametrize("shape", [(200, 1000), (1000, 1000), (300, 330)])
+def test_a_close_up_keeps_every_thin_line(shape):
+    for column in range(100, 110):
+        image = np.zeros((*shape, 3), np.uint8)
+        image[:, column] = 255
+        assert _to_square(image, SMALL_SIDE)[100, :, 0].sum() > 0.4 * 255 * SMALL_SIDE / shape[1]
