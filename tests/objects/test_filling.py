@@ -54,9 +54,10 @@ def test_small_close_ups_find_what_the_flow_loses(color_sam, has_small_steps):
     assert set(sides) == ({SMALL_SIDE} if has_small_steps else set())
 
 
-def test_the_small_close_ups_of_an_interval_are_bounded(color_sam):
-    _, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 21)
-    assert 2 < len(sides) <= 2 + 2 * 6  # both key frames, and two tries in three of ten frames
+def test_an_object_that_jumps_in_every_frame_gets_more_small_close_ups_than_usual(color_sam):
+    frames, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (90 + 47 * n % 70, 30 + 31 * n % 50))], 13)
+    assert np.median([iou(filled.united > 0.5, truth == 1) for filled, truth in frames]) > 0.9
+    assert 2 + 4 < len(sides) <= 2 + 2 * 11  # both key frames, and at most two tries in each other frame
 
 
 def test_the_halves_of_an_interval_use_its_flow_again(color_sam):

@@ -79,6 +79,8 @@ class TrackingRules:
     # gap from which on filling takes a small close-up, and the fraction of an interval's frames that may get one
     small_gap: float = 0.8
     small_share: float = 0.3
+    # multiple of that gap from which on it takes one in any case
+    urgent_gap: float = 2
 
 
 TRACKING = TrackingRules()

@@ -123,9 +123,12 @@ class Filler:
         def add_stop(start: int, middle: int, end: int) -> None:
             stops[middle] = self._find_small(frames, middle, (stops[start], stops[end]), (first, last))
 
-        if self._sam:
+        def may_add(gap: float) -> bool:
             limit = round(TRACKING.small_share * (last.position - first.position))
-            divide(first.position, last.position, measure, add_stop, lambda _: len(stops) - 2 < limit)
+            return len(stops) - 2 < limit or gap > TRACKING.urgent_gap
+
+        if self._sam:
+            divide(first.position, last.position, measure, add_stop, may_add)
         for start, end in pairwise(sorted(stops)):
             yield from self._interpolate(frames, stops[start], stops[end], objects)
 
