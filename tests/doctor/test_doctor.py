@@ -115,14 +115,14 @@ def test_stored_maps_match_the_rendered_scene() -> None:
     assert min(region.values) > 0.9
 
 
-@pytest.mark.parametrize("user", ["stream.smoothing", "flow.warp"])
-def test_self_test_detects_wrong_warping(monkeypatch: Patch, user: str) -> None:
+@pytest.mark.parametrize("function", ["stream.smoothing.warp_backward", "flow.interpolation.look_up"])
+def test_self_test_detects_wrong_warping(monkeypatch: Patch, function: str) -> None:
     """Warping is used for the smoothing of key frames and for the interpolation."""
 
     def repeat_first_row(other: np.ndarray, flow: np.ndarray) -> np.ndarray:
         return np.repeat(other[:1], len(flow), axis=0)
 
-    monkeypatch.setattr(f"isomer.{user}.warp_backward", repeat_first_row)
+    monkeypatch.setattr(f"isomer.{function}", repeat_first_row)
     result = self_test.check_backend("openvino")
     assert result.state is CheckState.wrong
     assert "masks are wrong" in result.message

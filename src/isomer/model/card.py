@@ -50,7 +50,7 @@ def create_card(name: str, config: IsomerConfig, metadata: Mapping[str, str], pa
         "",
         f"Zero-shot video object segmentation with Isomer. Encoders: {config.encoder}. Fusion: {config.fusion}.",
         "",
-        f"    {format_command('isomer', 'segment', 'clip.mp4', '--model', path)}",
+        f"    isomer segment clip.mp4 --model {format_command(path)}",
         "",
         *_table("Training", training),
         *_table("Scores in validation", scores),
