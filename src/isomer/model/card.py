@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -50,7 +51,7 @@ def create_card(name: str, config: IsomerConfig, metadata: Mapping[str, str], pa
         "",
         f"Zero-shot video object segmentation with Isomer. Encoders: {config.encoder}. Fusion: {config.fusion}.",
         "",
-        f"    isomer segment clip.mp4 --model {format_command(path)}",
+        "    " + format_command(*shlex.split("isomer segment clip.mp4 --model"), path),
         "",
         *_table("Training", training),
         *_table("Scores in validation", scores),
