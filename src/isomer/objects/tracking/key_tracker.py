@@ -122,7 +122,8 @@ class KeyFrameTracker:
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
         proposals = find(close_up)
-        is_sought = not area.any() or close_up.window != WHOLE_FRAME  # if it ends in the whole frame
+        # Whether an end in the whole frame would be a search, with too few pixels; the larger sides have enough.
+        is_sought = self._side <= SIDE and (not area.any() or close_up.window != WHOLE_FRAME)
         for is_last_try in False, True:  # first a wider close-up, then the whole frame
             found = _unite_proposals(proposals, nothing)
             if not found.any() or close_up.cuts_off(found):
