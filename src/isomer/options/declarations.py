@@ -138,7 +138,7 @@ class SegmenterOptions(OptionGroup):
     )
     precision: str | None = option(
         None,
-        "auto (the fastest here), int8 (up to twice as fast, with slightly different edges) or float (full precision)",
+        "auto (the fastest here), int8 (faster, with slightly different edges) or float (full precision)",
         kind=str,
         choices=PRECISIONS,
         metavar="P",
