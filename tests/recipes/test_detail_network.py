@@ -10,7 +10,7 @@ from isomer.model.encoders.inverted import EfficientNetLite0  # noqa: E402
 from isomer.recipes.detail.network import DetailNetwork  # noqa: E402
 from isomer.recipes.detail.rough_maps import Example, ImagePredictor  # noqa: E402
 from isomer.recipes.detail.samples import CloseUpSampler, simulate_last  # noqa: E402
-from isomer.recipes.detail.train import draw_close_ups, train  # noqa: E402
+from isomer.recipes.detail.train import train  # noqa: E402
 from isomer.synthetic.car_scene import draw_scene  # noqa: E402
 
 
@@ -58,8 +58,7 @@ def test_a_prolonged_run_gives_the_weights_of_a_whole_one(tmp_path):
 
     def run(name, steps):
         torch.manual_seed(0)
-        network = DetailNetwork(EfficientNetLite0())
-        train(network, lambda rng, _, average: draw_close_ups(sampler, rng, 64, average), steps, tmp_path / name)
+        train(DetailNetwork(EfficientNetLite0()), lambda rng, _: sampler(rng, 64), steps, tmp_path / name)
         return (tmp_path / name).read_bytes()
 
     assert run("parts.safetensors", 2) != run("parts.safetensors", 3) == run("whole.safetensors", 3)

@@ -68,37 +68,25 @@ class DetailRefiner:
         image = as_decoded(image)
         width, height = image.size
         columns, rows = min((width, height), network_size(width, height, max(2 * self._side, int(rough.size**0.5)), 1))
-        refined = resize_map(rough, rows, columns)
-        for window, inputs in crop_close_ups(image, rough, refined, self._side, neighbors, known):
-            part = refined[window]
+        refined, size = resize_map(rough, rows, columns), (self._side, self._side)
+        for box in find_close_ups(rough >= 0.5):
+            window = _to_window(box, refined.shape)
+            rounded = np.array([(side.start, side.stop) for side in window]).T / refined.shape
+            close_up, part = image.resize(size, _to_window(rounded, (height, width))), refined[window]
+            cues = _crop_cues(neighbors, rough, rounded, self._side // 2)
+            inputs: Inputs = {
+                "image": close_up[None],
+                "rough": resize_map(part, *size)[None],
+                "cues": cues[None],
+                "last": _carry_known(known, rounded, self._side // 2)[None],
+                "share": np.array([part.size / refined.size], np.float32),
+            }
             part[:] = to_probability(resize_map(self._network(inputs)[0][0], *part.shape))
         return refined
 
     def warm_up(self) -> None:
         """Run the network once, because it is compiled at the first call."""
         self(np.zeros((1, 1, 3), np.uint8), np.ones((1, 1), np.float32))
-
-
-def crop_close_ups(
-    image: DecodedImage,
-    rough: Probability,
-    enlarged: Probability,
-    side: int,
-    neighbors: Sequence[Correspondence],
-    known: Sequence[KnownMap],
-) -> Iterator[tuple[Window, Inputs]]:
-    """Yield the network's inputs for each close-up, with its place in `enlarged`, which is the map at its new size."""
-    for box in find_close_ups(rough >= 0.5):
-        window = _to_window(box, enlarged.shape)
-        rounded = np.array([(axis.start, axis.stop) for axis in window]).T / enlarged.shape
-        inputs: Inputs = {
-            "image": image.resize((side, side), _to_window(rounded, image.size[::-1]))[None],
-            "rough": resize_map(enlarged[window], side, side)[None],
-            "cues": _crop_cues(neighbors, rough, rounded, side // 2)[None],
-            "last": _carry_known(known, rounded, side // 2)[None],
-            "share": np.array([enlarged[window].size / enlarged.size], np.float32),
-        }
-        yield window, inputs
 
 
 def _crop_cues(

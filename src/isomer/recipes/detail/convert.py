@@ -6,13 +6,12 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-import onnx
 import torch
 from numpy.typing import NDArray
 from torch.export import Dim
 
 from isomer.recipes.detail.network import DetailNetwork
-from isomer.runtime.conversion import export_onnx, name_nodes, remove_debug_info, store_as_float16, write_onnx
+from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.runtime.openvino_core import core, fold_constants, ov
 from isomer.runtime.quantization import quantize
 
@@ -24,26 +23,13 @@ _FLOAT = [
 
 def export_detail(network: DetailNetwork, samples: Sequence[dict[str, NDArray[Any]]], folder: Path) -> None:
     """Write `detail.onnx` with float16 weights, and `detail_int8.xml`, calibrated on samples of the inputs."""
-    model = _to_onnx(network)
-    store_as_float16(model)
-    write_onnx(model, folder / "detail.onnx")
-    quantized = quantize(fold_constants(core().read_model(folder / "detail.onnx")), samples, _FLOAT)
-    ov.save_model(quantized, folder / "detail_int8.xml", compress_to_fp16=False)
-
-
-def export_quantized(network: DetailNetwork, samples: Sequence[dict[str, NDArray[Any]]], path: Path) -> None:
-    """Write one ONNX file in 8-bit integers, which takes a third of the room of those two."""
-    model = _to_onnx(network)
-    name_nodes(model.graph)
-    model = quantize(model, samples, _FLOAT)
-    remove_debug_info(model.graph)
-    write_onnx(model, path)
-
-
-def _to_onnx(network: DetailNetwork) -> onnx.ModelProto:
     cells = {axis: Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
     whole, half = ({axis: stride * count for axis, count in cells.items()} for stride in (32, 16))
     image, cues = torch.zeros(1, 64, 96, 3, dtype=torch.uint8), torch.zeros(1, 32, 48, 4, dtype=torch.uint8)
     rough, last = torch.zeros(1, 64, 96), torch.zeros(1, 32, 48)
     inputs = {"image": image, "rough": rough, "cues": cues, "last": last, "share": torch.ones(1)}
-    return export_onnx(network.eval(), inputs, (whole, whole, half, half, {}), "logits").model_proto
+    model = export_onnx(network.eval(), inputs, (whole, whole, half, half, {}), "logits").model_proto
+    store_as_float16(model)
+    write_onnx(model, folder / "detail.onnx")
+    quantized = quantize(fold_constants(core().read_model(folder / "detail.onnx")), samples, _FLOAT)
+    ov.save_model(quantized, folder / "detail_int8.xml", compress_to_fp16=False)

@@ -9,8 +9,7 @@ With `--encoder-weights` and `--model`, it uses none of the weights that rule ou
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -41,8 +40,7 @@ from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
 from isomer.training.pruning import prune_blocks
 
-BATCH = 8
-"""Samples of a step."""
+_BATCH = 8
 _RATES = (6e-5, 1e-3)  # of the encoder and of the rest
 _DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
 _SIDES = (192, 224)  # of the samples before and in the decay
@@ -51,13 +49,8 @@ _CALIBRATION = 64  # samples that determine the ranges of 8-bit integers
 _PRUNING = 400  # and those that determine which channels others can replace
 _SAVE_EVERY = 100  # steps
 
-Batch = tuple[dict[str, NDArray[Any]], NDArray[np.uint8]]
-"""The network's inputs by name, and 255 times the true masks, [B, H, W]."""
-DrawBatch = Callable[[np.random.Generator, int, DetailNetwork], Batch]
-"""Returns a random batch, given the side of its samples and the network as it is now."""
 
-
-def train(network: DetailNetwork, draw_batch: DrawBatch, steps: int, weights: Path) -> DetailNetwork:
+def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path) -> DetailNetwork:
     """Train and return the moving average of the network, which is written with the state of the training."""
     network.freeze()
     # The fastest layout for convolutions; PyTorch's stub lacks the argument.
@@ -72,7 +65,9 @@ def train(network: DetailNetwork, draw_batch: DrawBatch, steps: int, weights: Pa
         remaining = (steps + 1 - step) / (_DECAY * steps)
         for group, rate in zip(optimizer.param_groups, _RATES, strict=True):
             group["lr"] = rate * min(step / 100, 1, remaining)
-        loss = _compute_loss(network, *draw_batch(np.random.default_rng(step), _SIDES[remaining < 1], average.model))
+        rng = np.random.default_rng(step)
+        samples = [sampler(rng, _SIDES[remaining < 1]) for _ in range(_BATCH)]
+        loss = _compute_loss(network, samples, to_inputs(samples, average.model, rng))
         optimizer.zero_grad()
         loss.backward()  # type: ignore[no-untyped-call]
         torch.nn.utils.clip_grad_norm_(network.parameters(), 2.0)
@@ -85,19 +80,10 @@ def train(network: DetailNetwork, draw_batch: DrawBatch, steps: int, weights: Pa
     return average.model
 
 
-def _compute_loss(network: DetailNetwork, inputs: dict[str, NDArray[Any]], masks: NDArray[np.uint8]) -> Tensor:
-    # With AMX a step takes a quarter less time in bfloat16; elsewhere it would take longer.
-    with torch.autocast("cpu", torch.bfloat16, enabled=torch.cpu._is_amx_tile_supported()):
-        small = network(*map(torch.from_numpy, inputs.values()))
-    logits = F.interpolate(small.float()[:, None], scale_factor=2, mode="bilinear")
-    target = torch.from_numpy(masks)[:, None] / 255
-    return segmentation_loss(logits, target, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
-
-
-def draw_close_ups(sampler: CloseUpSampler, rng: np.random.Generator, side: int, network: DetailNetwork) -> Batch:
-    """Return a batch of a sampler; see `DrawBatch`."""
-    samples = [sampler(rng, side) for _ in range(BATCH)]
-    return to_inputs(samples, network, rng), np.stack([sample.present.mask for sample in samples])
+def _compute_loss(network: DetailNetwork, samples: Sequence[DetailSample], inputs: dict[str, NDArray[Any]]) -> Tensor:
+    mask = torch.from_numpy(np.stack([sample.present.mask for sample in samples]))
+    logits = F.interpolate(network(*map(torch.from_numpy, inputs.values()))[:, None], scale_factor=2, mode="bilinear")
+    return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), 1.0, 4.0, ((1, 11), (11, 1)))
 
 
 def to_inputs(
@@ -162,7 +148,7 @@ def main() -> None:
     if arguments.prune:
         tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
         prune_blocks(network, hidden_blocks(network), tensors, arguments.prune)
-    network = train(network, partial(draw_close_ups, sampler), arguments.steps, arguments.weights)
+    network = train(network, sampler, arguments.steps, arguments.weights)
     export_detail(network, inputs[:_CALIBRATION], arguments.weights.parent)
 
 
