@@ -21,6 +21,9 @@ class ColorSam:
     def __init__(self) -> None:
         self.encoded = 0  # images so far, without the small ones
 
+    def with_own_encoder(self) -> ColorSam:
+        return self
+
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         self.encoded += side > SMALL_SIDE
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
@@ -35,6 +38,11 @@ class ColorSam:
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         inside, color = references[0]
         return features._replace(coarse=features.fine == color if color else inside)
+
+    def decode_batch(
+        self, features: Sequence[Features], points: Sequence[Sequence[PromptPoint]]
+    ) -> list[list[Proposal]]:
+        return list(map(self.decode, features, points))
 
     def decode(self, features: Features, points: Sequence[PromptPoint] = ()) -> list[Proposal]:
         """Return the thing; then, as SAM 2 does, a part that it is surer of, the thing, and all that touches it."""

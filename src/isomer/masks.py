@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import cv2
 import numpy as np
 from numpy.typing import NDArray
@@ -17,6 +19,7 @@ Logits = NDArray[np.float32]
 
 Window = tuple[slice, slice]
 """Rows and columns of a part of the frame."""
+WHOLE: Window = (slice(None), slice(None))
 
 _MIN_UNCERTAINTY = 0.02  # probabilities are limited to this distance from 0 and 1, where logits are infinite
 _REMAINING = 0.1  # factor for the probability of removed regions
@@ -47,6 +50,30 @@ def probability_from_uint8(values: NDArray[np.uint8]) -> Probability:
 def iou(one: Mask, other: Mask) -> float:
     """Return the intersection over union of two masks, 0 if both are empty."""
     return int(np.count_nonzero(one & other)) / max(int(np.count_nonzero(one | other)), 1)
+
+
+def find_window(mask: Mask, margin: int = 0) -> Window:
+    """Return the rows and columns around a mask with a margin, as far as the frame has them."""
+    x, y, width, height = cv2.boundingRect(mask.view(np.uint8))
+    rows, columns = mask.shape
+    return np.s_[
+        max(y - margin, 0) : min(y + height + margin, rows), max(x - margin, 0) : min(x + width + margin, columns)
+    ]
+
+
+def join_windows(windows: Sequence[Window]) -> Window:
+    """Return the smallest window that has some others."""
+    rows, columns = (
+        slice(min(side.start for side in sides), max(side.stop for side in sides))
+        for sides in zip(*windows, strict=True)
+    )
+    return rows, columns
+
+
+def locate_window(window: Window, within: Window) -> Window:
+    """Return the place of a window in a larger one."""
+    (rows, columns), (top, left) = window, (side.start for side in within)
+    return slice(rows.start - top, rows.stop - top), slice(columns.start - left, columns.stop - left)
 
 
 def find_outline(mask: Mask) -> NDArray[np.uint8]:

@@ -24,6 +24,17 @@ def test_the_object_of_one_frame_is_found_in_another(runtime):
     assert iou(cv2.resize(best_proposal.logits, (WIDTH, HEIGHT)) > 0, truth == 2) > 0.9
 
 
+def test_objects_in_a_batch_get_the_masks_that_they_get_alone():
+    sam = load_sam2()
+    (first, labels), (last, _) = FRAMES[0], FRAMES[-1]
+    known, features = sam.encode(first.image), sam.encode(last.image)
+    objects = [sam.attend(features, [sam.memorize(known, (labels == n) - np.float32(0.5))]) for n in (1, 2)]
+    together, alone = sam.decode_batch(objects, [(), ()]), list(map(sam.decode, objects))
+    assert iou(alone[0][1].logits > 0, alone[1][1].logits > 0) < 0.1
+    for actual, expected in zip(together, alone, strict=True):
+        np.testing.assert_allclose([p.logits for p in actual], [p.logits for p in expected], atol=1e-3)
+
+
 def test_threads_can_share_a_network():
     sam = load_sam2()
     features = sam.encode(FRAMES[0][0].image)
@@ -59,6 +70,6 @@ def test_converted_modules_track_like_transformers():
     first, (fine, middle, coarse) = map(parts.ImageEncoder(sam), images)
     memory, pointer = parts.MemoryEncoder(sam)(first[2], mask), session.get_output(0, 0, "object_pointer")
     coarse = parts.MemoryAttention(sam)(coarse, memory[None], pointer.view(1, -1), torch.tensor([0]))
-    no_prompt = torch.zeros(MASK_SIDE, MASK_SIDE), torch.tensor([[0.0, 0.0, PointKind.NOTHING]])
-    logits, qualities, _, _ = parts.Decoder(sam)(fine, middle, coarse, *no_prompt)
+    no_prompt = torch.zeros(MASK_SIDE, MASK_SIDE), torch.tensor([[[0.0, 0.0, PointKind.NOTHING]]])
+    [logits], [qualities], _, _ = parts.Decoder(sam)(fine, middle, coarse, *no_prompt)
     assert (logits[1 + qualities[1:].argmax()] - expected).std() < 0.005 * expected.std()  # its memories are bfloat16

@@ -54,7 +54,7 @@ def test_small_close_ups_find_what_the_flow_loses(color_sam, has_small_steps):
     assert set(sides) == ({SMALL_SIDE} if has_small_steps else set())
 
 
-def test_an_object_that_jumps_in_every_frame_gets_more_small_close_ups_than_usual(color_sam):
+def test_an_object_that_jumps_in_every_frame_gets_a_small_close_up_in_most(color_sam):
     frames, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (90 + 47 * n % 70, 30 + 31 * n % 50))], 13)
     assert np.median([iou(filled.united > 0.5, truth == 1) for filled, truth in frames]) > 0.9
     assert 2 + 4 < len(sides) <= 2 + 2 * 11  # both key frames, and at most two tries in each other frame
@@ -94,3 +94,9 @@ def test_a_close_up_keeps_every_thin_line(shape):
         image = np.zeros((*shape, 3), np.uint8)
         image[:, column] = 255
         assert _to_square(image, SMALL_SIDE)[100, :, 0].sum() > 0.4 * 255 * SMALL_SIDE / shape[1]
+
+
+@pytest.mark.parametrize(("place", "is_confirmed"), [((42, 60), True), ((200, 90), False), (None, False)])
+def test_a_small_close_up_confirms_only_what_the_flow_has_carried_well(color_sam, place, is_confirmed):
+    tracker, tracks, _ = track(color_sam, [MovingBox(RED, (70, 80), lambda n: place if n else (40, 60))], 2)
+    assert tracker.confirm(tracks, 0, 1) == is_confirmed == (1 in tracks[0].logits)

@@ -263,3 +263,12 @@ def test_the_measures_of_alpha_have_their_closed_form() -> None:
     shifted[:, -1], holed[20:30, 90:100] = 255, 0
     np.testing.assert_allclose(score([truth, shifted], [truth] * 2), [50 / 16, 100 / 16, 0], atol=1e-4)
     np.testing.assert_allclose(score([truth, holed], [truth] * 2), [0, 0, 50])
+
+
+def test_a_thin_part_that_the_tracker_is_sure_of_stays_although_the_picture_does_not_show_it() -> None:
+    values = np.zeros((240, 320), np.uint8)
+    values[40:200, 40:140] = values[118:121, 140:280] = 255
+    image = np.full((240, 320, 3), 90, np.uint8)
+    image[40:200, 40:140] = 220
+    mask = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0.0, "0"), values).mask()
+    assert mask[118:121, 160:280].all()

@@ -335,23 +335,23 @@ def test_an_arm_that_reaches_back_in_is_found_by_its_last_sighting(color_sam):
 
 @pytest.mark.parametrize(("smoothing", "is_steady"), [(1, True), (0, False)])
 def test_a_part_is_there_before_sam_has_made_up_its_mind(color_sam, smoothing, is_steady):
-    find, advance = CloseUp.find, KeyFrameTracker.advance
+    find_all, advance = CloseUp.find_all, KeyFrameTracker.advance
     targets = []
 
     def note_target(self, tracks, source, target, *args, **options):
         targets.append(target)
         advance(self, tracks, source, target, *args, **options)
 
-    def doubt_the_legs_for_a_while(self, *memories, **options):
-        proposal = find(self, *memories, **options)
+    def doubt_the_legs_for_a_while(self, objects):
+        [proposal] = find_all(self, objects)
         if 66 <= targets[-1] <= 78:
             proposal.logits[120:] = np.minimum(proposal.logits[120:], -2.5)
-        return proposal
+        return [proposal]
 
     images, truths = render([MovingBox(RED, (70, 110), lambda n: (40 + n, 50))], 110)
     with (
         patch.object(KeyFrameTracker, "advance", note_target),
-        patch.object(CloseUp, "find", doubt_the_legs_for_a_while),
+        patch.object(CloseUp, "find_all", doubt_the_legs_for_a_while),
     ):
         frames = list(create_segmenter(key_interval=6, smoothing=smoothing)(images))
     assert (worst(frames, truths, 1) > 0.9) == is_steady
@@ -398,3 +398,12 @@ def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypat
     list(create_segmenter()([*shot, np.zeros_like(shot[0])] * 3))
     assert len(counts) == 3
     assert counts[2] <= 0.6 * counts[0]
+
+
+def test_a_small_close_up_stands_in_for_every_second_calm_key_frame_of_a_long_shot(color_sam):
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n // 16, 60))], 720)
+    with patch.object(KeyFrameTracker, "confirm", return_value=False):
+        list(create_segmenter()(images))
+    all_keys, color_sam.encoded = color_sam.encoded, 0
+    assert worst(create_segmenter()(images), truths, 1) > 0.9
+    assert all_keys - color_sam.encoded in (3, 4)  # there are six or seven in the last 240 frames

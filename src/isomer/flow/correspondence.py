@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
@@ -12,7 +13,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow
 from isomer.flow.key_frames import CALM_DISTANCE
-from isomer.flow.warp import warp_backward, warp_flow
+from isomer.flow.warp import resize_map, warp_backward, warp_flow
 from isomer.masks import Mask
 from isomer.media import Frame
 
@@ -73,7 +74,7 @@ class IntermediateFrames:
     Args:
         frames: The frames.
         grays: Their gray images, with those of the key frames at both ends.
-        links: Correspondences to both key frames, by the index in `grays`, of the frames at which a step ends.
+        links: Halved correspondences to both key frames, by the index in `grays`, of the frames at which a step ends.
     """
 
     def __init__(
@@ -101,12 +102,12 @@ class IntermediateFrames:
 
     def _link(self, number: int) -> Sequence[Correspondence]:
         if number in self._links:
-            return self._links[number]
+            return list(map(_enlarge, self._links[number]))
         start, stop = max(n for n in self._links if n < number), min(n for n in self._links if n > number)
         weight, pairs = (number - start) / (stop - start), zip(self._links[start], self._links[stop], strict=True)
         flows = (np.asarray(cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0), np.float32) for a, b in pairs)
         ends = zip(flows, (self._grays[0], self._grays[-1]), strict=True)
-        return [_add_confidence(flow, self._grays[number], end) for flow, end in ends]
+        return [_add_confidence(_resize_flow(flow, end.shape), self._grays[number], end) for flow, end in ends]
 
 
 class KeyFrameInterval(NamedTuple):
@@ -148,7 +149,7 @@ class KeyFrameMatcher:
         if before is None or starts_shot:
             return None
         grays = [before, *map(self.gray, frames), after]
-        return match_interval(frames, grays, lambda later, earlier: self.link(grays[later], grays[earlier]))
+        return match_interval(frames, grays, lambda later, earlier: Step(self.link(grays[later], grays[earlier])))
 
     def gray(self, frame: Frame) -> NDArray[np.uint8]:
         """Return the gray image on which the flow is estimated, uint8 [h, w]."""
@@ -159,29 +160,59 @@ class KeyFrameMatcher:
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
 
 
+class Step:
+    """One estimate of the flow, of which those of longer intervals are joined.
+
+    They are joined at half the size, in a quarter of the time and memory: the estimate has no finer detail.
+
+    Args:
+        link: Correspondence from a frame to an earlier one.
+
+    Attributes:
+        backward: The same, halved.
+    """
+
+    def __init__(self, link: Correspondence) -> None:
+        self.backward = _halve(link)
+
+    @cached_property
+    def forward(self) -> Correspondence:
+        """The opposite correspondence, halved; estimating it takes longer and is no better."""
+        flow, confidence, (later, earlier) = self.backward
+        opposite, _ = warp_flow(-flow, confidence, -flow)  # faster than `warp_backward` of the flow alone
+        confidence = _add_confidence(_resize_flow(opposite, later.shape), earlier, later).confidence
+        return Correspondence(opposite, resize_map(confidence, *flow.shape[:2]), (earlier, later))
+
+    @cached_property
+    def is_reliable(self) -> bool:
+        """Whether it has lost no object."""
+        return bool(cv2.blur(self.backward.confidence, (_LOST_SIDE // 2,) * 2).min() > _LOST_CONFIDENCE)
+
+
 def match_interval(
-    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], Correspondence]
+    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], Step]
 ) -> KeyFrameInterval:
     """Return the interval between two key frames.
 
     Args:
         frames: The frames between them.
         grays: Their gray images, with those of the key frames at both ends.
-        estimate: Returns the correspondence from one of these to an earlier one, given their indices.
+        estimate: Returns the step from one of these to an earlier one, given their indices.
     """
     stops, steps = zip(*_link_steps(len(grays) - 1, estimate), strict=True)
-    to_itself = Correspondence(np.zeros_like(steps[0].flow), steps[0].confidence)
-    to_before = [to_itself, *accumulate(steps, _join)]
-    to_after = [*reversed(list(accumulate(map(_invert, reversed(steps)), _join))), to_itself]
+    flow, confidence, _ = steps[0].backward
+    to_itself = Correspondence(np.zeros_like(flow), confidence)
+    to_before = [to_itself, *accumulate((step.backward for step in steps), _join)]
+    to_after = [*reversed(list(accumulate((step.forward for step in reversed(steps)), _join))), to_itself]
     links = dict(zip((0, *stops), zip(to_before, to_after, strict=True), strict=True))
-    return KeyFrameInterval(to_after[0], to_before[-1], IntermediateFrames(frames, grays, links))
+    return KeyFrameInterval(_enlarge(to_after[0]), _enlarge(to_before[-1]), IntermediateFrames(frames, grays, links))
 
 
-def _link_steps(last: int, estimate: Callable[[int, int], Correspondence]) -> Iterator[tuple[int, Correspondence]]:
-    """Yield the last frame of each step, as a number, and its link to the first; long steps lose fast objects."""
+def _link_steps(last: int, estimate: Callable[[int, int], Step]) -> Iterator[tuple[int, Step]]:
+    """Yield the last frame of each step, as a number, and the step; long ones lose fast objects."""
     for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
         step = estimate(stop, start)
-        if stop - start == 1 or cv2.blur(step.confidence, (_LOST_SIDE, _LOST_SIDE)).min() > _LOST_CONFIDENCE:
+        if stop - start == 1 or step.is_reliable:
             yield stop, step
         else:
             yield from ((n + 1, estimate(n + 1, n)) for n in range(start, stop))
@@ -206,11 +237,22 @@ def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint
     return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
 
 
-def _invert(step: Correspondence) -> Correspondence:
-    """Return the opposite correspondence of neighboring frames; estimating it takes longer and is no better."""
-    opposite = -step.flow
-    flow, _ = warp_flow(opposite, step.confidence, opposite)  # faster than `warp_backward` of the flow alone
-    return _add_confidence(flow, *step.images[::-1])
+def _halve(link: Correspondence) -> Correspondence:
+    """Return a correspondence at half the size of its images."""
+    height, width = (side // 2 for side in link.confidence.shape)
+    flow, confidence, images = link
+    return Correspondence(_resize_flow(flow, (height, width)), resize_map(confidence, height, width), images)
+
+
+def _enlarge(link: Correspondence) -> Correspondence:
+    """Return a halved correspondence at the size of its images."""
+    flow, confidence, images = link
+    return Correspondence(_resize_flow(flow, images[0].shape), resize_map(confidence, *images[0].shape), images)
+
+
+def _resize_flow(flow: Flow, shape: tuple[int, ...]) -> Flow:
+    scaled = cv2.transform(flow, np.diag(np.divide(shape[::-1], flow.shape[1::-1])))
+    return np.asarray(cv2.resize(scaled, shape[::-1]), np.float32)
 
 
 def _join(rest: Correspondence, step: Correspondence) -> Correspondence:

@@ -12,12 +12,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.correspondence import IntermediateFrame
-from isomer.flow.warp import locate_sources, look_up, resize_map
-from isomer.masks import Mask, Probability
+from isomer.flow.warp import locate_sources, look_up, resize_part
+from isomer.masks import WHOLE, Mask, Probability, Window, find_window
 
 _MIN_CONFIDENCE = np.float32(1e-3)
 """Confidence where there is none: then the nearer key frame decides."""
 _COARSE = 4  # side in pixels of the cells in which the way of an object is found
+_SAMPLE_STEP = 8  # pixels between the places at which the flow is read to find a window
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 
 
@@ -35,20 +36,45 @@ def interpolate_frame(before: Probability, after: Probability, between: Intermed
     return interpolator.blend(*interpolator.carry(before, after))
 
 
+def find_way(between: IntermediateFrame, before: Mask, after: Mask) -> Window:
+    """Return the part of a frame in which objects can be, given their masks in both key frames.
+
+    That is around both masks, and wherever the flow leads into both: a shaking camera leaves the straight way.
+    """
+    way, sampled = before | after, np.s_[::_SAMPLE_STEP, ::_SAMPLE_STEP]
+    is_in_both = np.ones_like(way[sampled])
+    for mask, link in (before, between.to_before), (after, between.to_after):
+        small = np.ascontiguousarray(mask[sampled]).view(np.uint8)
+        is_in_both &= look_up(small, locate_sources(link.flow, small.shape)) > 0
+    way[sampled] |= is_in_both
+    return find_window(way, 2 * _SAMPLE_STEP)
+
+
 class Interpolator:
     """Carries the maps of two key frames to one frame between them. All its maps share the work on the flow.
 
     Args:
         between: The frame.
         shape: Height and width of the maps.
+        window: Part of the frame that is computed, see `find_way`. Its results are of this part, until `paste`.
     """
 
-    def __init__(self, between: IntermediateFrame, shape: tuple[int, ...]) -> None:
-        self.between, (_, position, to_before, to_after) = between, between
-        self._sources = locate_sources(to_before.flow, shape), locate_sources(to_after.flow, shape)
-        weight_before = np.float32(1 - position) * (to_before.confidence + _MIN_CONFIDENCE)
-        weight_after = np.float32(position) * (to_after.confidence + _MIN_CONFIDENCE)
-        self._share = resize_map(weight_after / (weight_before + weight_after), *shape)
+    def __init__(self, between: IntermediateFrame, shape: tuple[int, ...], window: Window = WHOLE) -> None:
+        self.between, self.window, self._shape, (_, position, *links) = between, window, shape, between
+        self._sources = [locate_sources(link.flow, shape, window) for link in links]
+        weight_before = np.float32(1 - position) * (links[0].confidence + _MIN_CONFIDENCE)
+        weight_after = np.float32(position) * (links[1].confidence + _MIN_CONFIDENCE)
+        self._share = self.crop(weight_after / (weight_before + weight_after))
+
+    def crop(self, values: NDArray[np.float32]) -> NDArray[np.float32]:
+        """Return the window of a smooth map of any size."""
+        return resize_part(values, self._shape, self.window)
+
+    def paste(self, part: Probability) -> Probability:
+        """Return the map of the frame for that of the window."""
+        whole = np.zeros(self._shape, np.float32)
+        whole[self.window] = part
+        return whole
 
     def carry(self, before: Probability, after: Probability) -> tuple[Probability, Probability]:
         """Return the maps of both key frames as they lie in this frame."""
@@ -70,15 +96,15 @@ class Interpolator:
         it. So off the object's way from one key frame to the other, both have to show it.
         """
         carried = carried or self.carry(before, after)
-        masks = _shrink(before), _shrink(after)
+        masks = _shrink(before[self.window]), _shrink(after[self.window])
         way = cv2.dilate(masks[0] | masks[1] | _move_to_middle(masks, self.between.position), _NEIGHBORS)
-        is_near = cv2.resize(way, before.shape[::-1], interpolation=cv2.INTER_NEAREST)
+        is_near = cv2.resize(way, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST)
         return np.asarray(cv2.copyTo(self.blend(*carried), is_near, np.minimum(*carried)), np.float32)
 
     def find_middle(self, before: Probability, after: Probability) -> Mask:
         """Return where an object is in this frame if it moves on a straight line."""
-        middle = _move_to_middle((_shrink(before), _shrink(after)), self.between.position)
-        return np.asarray(cv2.resize(middle, before.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0)
+        middle = _move_to_middle((_shrink(before[self.window]), _shrink(after[self.window])), self.between.position)
+        return np.asarray(cv2.resize(middle, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0)
 
 
 def _shrink(probability: Probability) -> NDArray[np.uint8]:

@@ -10,6 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.estimator import Flow
+from isomer.masks import WHOLE, Window
 
 MAX_REMAP_SIDE = 32_766
 """Longest side of an image, in pixels, that OpenCV's `remap` takes."""
@@ -27,14 +28,15 @@ def warp_backward(other: _Image, flow: Flow) -> _Image:
     return look_up(other, locate_sources(flow, flow.shape[:2]))
 
 
-def locate_sources(flow: Flow, shape: tuple[int, ...]) -> NDArray[np.float32]:
-    """Return x and y in the other frame for each pixel of a map of this shape, given a flow of any size."""
+def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -> NDArray[np.float32]:
+    """Return x and y in the other frame for the pixels in a window of a map of this shape, given a flow of any size."""
     height, width = shape
+    pixels = pixel_grid(height, width)[window]
     if flow.shape[:2] == shape:
-        return np.asarray(flow + pixel_grid(height, width), np.float32)
+        return np.asarray(flow[window] + pixels, np.float32)
     scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
-    sources = np.asarray(cv2.resize(cv2.transform(flow, scale), (width, height)), np.float32)
-    sources += pixel_grid(height, width)
+    sources = resize_part(np.asarray(cv2.transform(flow, scale), np.float32), shape, window)
+    sources += pixels
     return sources
 
 
@@ -68,7 +70,18 @@ def resize_map(values: NDArray[np.float32], height: int, width: int) -> NDArray[
     return cv2.resize(values, (width, height)).astype(np.float32, copy=False)
 
 
-@lru_cache(maxsize=4)
+def resize_part(values: NDArray[np.float32], shape: tuple[int, ...], window: Window) -> NDArray[np.float32]:
+    """Return a window of smooth values as it would be if they were resized; it may be off by half of their pixels."""
+    parts, sizes = [], []
+    for axis, length, own_length in zip(window, shape, values.shape, strict=False):
+        start, stop, _ = axis.indices(length)
+        first = min(round(start * own_length / length), own_length - 1)
+        parts.append(slice(first, max(round(stop * own_length / length), first + 1)))
+        sizes.append(stop - start)
+    return resize_map(values[tuple(parts)], *sizes)
+
+
+@lru_cache(maxsize=8)
 def pixel_grid(height: int, width: int) -> NDArray[np.float32]:
     """Return the (x, y) coordinates of all pixels, float32 [height, width, 2]."""
     axes = (np.arange(length, dtype=np.float32) for length in (width, height))

@@ -6,6 +6,7 @@ The weights are in the package, see `weights/sam2.md`.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from copy import copy
 from enum import IntEnum
 from functools import cache
 from typing import NamedTuple
@@ -46,11 +47,11 @@ PromptPoint = tuple[float, float, PointKind]
 
 
 class Features(NamedTuple):
-    """Features of an image at strides 4, 8 and 16; float16, because those of many frames are kept (1.6 MB each)."""
+    """Features of an image at strides 4, 8 and 16; 3 MB at the usual size."""
 
-    fine: NDArray[np.float16]
-    middle: NDArray[np.float16]
-    coarse: NDArray[np.float16]
+    fine: NDArray[np.float32]
+    middle: NDArray[np.float32]
+    coarse: NDArray[np.float32]
 
     @property
     def side(self) -> int:
@@ -83,15 +84,22 @@ class Sam2:
     """The network, without any state of a video."""
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
+        self._runtime = runtime
         # Large images are tracked one after the other, with all cores. Small ones run side by side, one on each core.
         self._large = {part: load_network("sam2", runtime, part) for part in _PARTS}
         workers = count_workers()
         self._small = {part: load_network("sam2", runtime, part, threads=workers, streams=workers) for part in _PARTS}
 
+    def with_own_encoder(self) -> Sam2:
+        """Return the network for a side that is rarely needed: its 250 MB are free again once it is dropped."""
+        target, other = self._runtime.on_device(), copy(self)
+        if target is None or target.device == "cpu":  # on other devices, loading takes too long
+            other._large = self._large | {"encoder": load_network("sam2", self._runtime, "encoder")}
+        return other
+
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         """Return the features of an RGB image, uint8 [H, W, 3], resized to a square; this is the slowest step."""
-        outputs = self._get_part("encoder", side)({"image": _to_square(image, side)})
-        return Features(*(values.astype(np.float16) for values in outputs))
+        return Features(*self._get_part("encoder", side)({"image": _to_square(image, side)}))
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         """Return features in which `decode` finds the object of references and of recent frames, nearest first."""
@@ -99,23 +107,37 @@ class Sam2:
             references = [*references] * 2  # the result is the same, and one network less is compiled
         memories = [*references, *filter(None, recent)]
         inputs: Inputs = {
-            "coarse": features.coarse.astype(np.float32),
+            "coarse": features.coarse,
             "memories": np.stack([memory.cells for memory in memories]),
             "pointers": np.stack([memory.pointer for memory in memories]),
             "ages": np.maximum(np.arange(len(memories), dtype=np.int64) - len(references) + 1, 0),
         }
-        return features._replace(coarse=self._get_part("memory_attention", features.side)(inputs)[0].astype(np.float16))
+        return features._replace(coarse=self._get_part("memory_attention", features.side)(inputs)[0])
 
     def decode(
         self, features: Features, points: Sequence[PromptPoint] = (), mask: Logits | None = None
     ) -> list[Proposal]:
         """Return four masks: the first for a prompt that is clear, the others for one with several meanings."""
-        inputs = {name: values.astype(np.float32) for name, values in features._asdict().items()}
+        return self.decode_batch([features], [points], mask)[0]
+
+    def decode_batch(
+        self, features: Sequence[Features], points: Sequence[Sequence[PromptPoint]], mask: Logits | None = None
+    ) -> list[list[Proposal]]:
+        """Return `decode` for several objects of one image, which have equally many points, in one run."""
+        first = features[0]
         mask = np.zeros((1, 1), np.float32) if mask is None else mask
-        inputs["mask"] = cv2.resize(mask, (features.mask_side,) * 2, interpolation=cv2.INTER_AREA)
-        inputs["points"] = np.array(points or [(0, 0, PointKind.NOTHING)], np.float32)
-        logits, qualities, pointers, visibility = self._get_part("decoder", features.side)(inputs)
-        return [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility[0] > 0)) for n in range(4)]
+        inputs: Inputs = {
+            "fine": first.fine,
+            "middle": first.middle,
+            "coarse": np.concatenate([item.coarse for item in features]),
+            "mask": cv2.resize(mask, (first.mask_side,) * 2, interpolation=cv2.INTER_AREA),
+            "points": np.array([prompt or [(0, 0, PointKind.NOTHING)] for prompt in points], np.float32),
+        }
+        answers = zip(*self._get_part("decoder", first.side)(inputs), strict=True)
+        return [
+            [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility > 0)) for n in range(4)]
+            for logits, qualities, pointers, visibility in answers
+        ]
 
     def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
         """Return the memory of a given mask, which counts as certain, or of one that the network has proposed."""
@@ -125,7 +147,7 @@ class Sam2:
         else:
             pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
             probability = (cv2.resize(mask, size) > 0).astype(np.float32)
-        inputs: Inputs = {"coarse": features.coarse.astype(np.float32), "mask": probability}
+        inputs: Inputs = {"coarse": features.coarse, "mask": probability}
         return Memory(self._get_part("memory_encoder", features.side)(inputs)[0], pointer)
 
     def _get_part(self, part: str, side: int) -> NetworkFunction:

@@ -76,11 +76,11 @@ class TrackingRules:
     # gap of the last interval, per frame, up to which one key frame is left out, and up to which a second one is
     steady_gap: float = 0.075
     calm_gap: float = 0.02
-    # gap from which on filling takes a small close-up, and the fraction of an interval's frames that may get one
-    small_gap: float = 0.8
-    small_share: float = 0.3
-    # multiple of that gap from which on it takes one in any case
-    urgent_gap: float = 2
+    # frames of a shot after which a small close-up stands in for every second calm key frame; in a shorter shot
+    # its networks would take longer to load than it saves
+    check_start: int = 480
+    # gap from which on filling takes a small close-up
+    small_gap: float = 1.5
 
 
 TRACKING = TrackingRules()

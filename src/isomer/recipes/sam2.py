@@ -126,28 +126,33 @@ class ImageEncoder(_Part):
 
 
 class Decoder(_Part):
-    """From features, points [N, 3] and logits of a mask, all 0 for none, to four masks."""
+    """From features, points and logits of a mask, all 0 for none, to four masks for each of B objects.
+
+    Each object has its own coarse features, [B, C, h, w], and its own points, [B, N, 3].
+    """
 
     def forward(self, fine: Tensor, middle: Tensor, coarse: Tensor, mask: Tensor, points: Tensor) -> tuple[Tensor, ...]:
         """Return logits, estimated IoU and object pointer of each mask, and the logit that the object is visible."""
-        prompts, decoder = self.sam.prompt_encoder, self.sam.mask_decoder
-        points = points[None, None]
+        prompts, decoder, count = self.sam.prompt_encoder, self.sam.mask_decoder, coarse.shape[0]
+        points = points[:, None]
         sparse, dense = prompts(points[..., :2] * SIDE - 0.5, points[..., 2].long(), None, mask[None, None])
         dense = torch.where(mask.abs().amax((0, 1)) > 0, dense, prompts.no_mask_embed.weight.view(-1, 1, 1))
         # The library's own call returns either the first mask or the three others.
-        outputs = (decoder.obj_score_token, decoder.iou_token, decoder.mask_tokens)
-        tokens = torch.cat([*(output.weight for output in outputs), sparse[0, 0]])[None, None]
+        outputs = torch.cat(
+            [output.weight for output in (decoder.obj_score_token, decoder.iou_token, decoder.mask_tokens)]
+        )
+        tokens = torch.cat([outputs.expand(count, 1, -1, -1), sparse], 2)
         places = self.sam.shared_image_embedding((_list_cells(coarse.shape[2]) + 0.5) / coarse.shape[2])
-        tokens, cells = decoder.transformer(tokens, coarse + dense, places.T.reshape(coarse.shape), None)
-        visibility, quality, masks = tokens[0, 0, :1], tokens[0, 0, 1:2], tokens[0, 0, 2:6]
+        tokens, cells = decoder.transformer(tokens, coarse + dense, places.T.reshape(1, *coarse.shape[1:]), None)
+        visibility, quality, masks = tokens[:, 0, 0], tokens[:, 0, 1], tokens[:, 0, 2:6]
         pixels = decoder.upscale_conv1(cells.transpose(2, 3).reshape(coarse.shape)) + middle
         pixels = F.gelu(decoder.upscale_conv2(F.gelu(decoder.upscale_layer_norm(pixels))) + fine)
-        kernels = torch.cat([layer(masks[n : n + 1]) for n, layer in enumerate(decoder.output_hypernetworks_mlps)])
+        kernels = torch.stack([layer(masks[:, n]) for n, layer in enumerate(decoder.output_hypernetworks_mlps)], 1)
         return (
-            (kernels @ pixels[0].flatten(1)).view(4, *mask.shape),
-            decoder.iou_prediction_head(quality)[0],
+            (kernels @ pixels.flatten(2)).view(count, 4, *mask.shape),
+            decoder.iou_prediction_head(quality),
             self.sam.object_pointer_proj(masks),
-            decoder.pred_obj_score_head(visibility)[0],
+            decoder.pred_obj_score_head(visibility)[:, 0],
         )
 
 
@@ -225,10 +230,10 @@ def _remember(sam: Sam2VideoModel, images: Sequence[Inputs]) -> Iterator[Inputs]
     memories, pointers, center = [], [], torch.tensor([(0.5, 0.5, PointKind.INSIDE), (0, 0, PointKind.NOTHING)])
     for inputs in images:
         fine, middle, coarse = encode(torch.from_numpy(inputs["image"]))
-        logits, _, pointer, _ = Decoder(sam)(fine, middle, coarse, torch.zeros(MASK_SIDE, MASK_SIDE), center)
-        mask = F.interpolate(logits[None], (SIDE, SIDE), mode="bilinear")[0, -1].sigmoid()
+        logits, _, pointer, _ = Decoder(sam)(fine, middle, coarse, torch.zeros(MASK_SIDE, MASK_SIDE), center[None])
+        mask = F.interpolate(logits, (SIDE, SIDE), mode="bilinear")[0, -1].sigmoid()
         memories.append(MemoryEncoder(sam)(coarse, mask))
-        pointers.append(pointer[-1])
+        pointers.append(pointer[0, -1])
         recent = {"coarse": coarse, "memories": torch.stack(memories[-2:]), "pointers": torch.stack(pointers[-2:])}
         yield {name: values.numpy() for name, values in recent.items()} | {"ages": np.arange(len(memories[-2:]))}
 
@@ -247,6 +252,8 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
             for grid in grids.values()
         ]
         sizes += [{0: Dim.DYNAMIC} | ({1: Dim.DYNAMIC} if values.ndim == 3 else {}) for values in lists.values()]
+        if name == "decoder":
+            sizes[2][0] = sizes[-1][0] = Dim("objects", min=1)
         model = export_onnx(part.eval(), grids | lists, sizes, *outputs.split()).model_proto
         if samples.get(name):
             name_nodes(model.graph)
@@ -258,8 +265,9 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
     image = torch.zeros(SIDE, SIDE, 3, dtype=torch.uint8)
     fine, middle, coarse = (features.contiguous() for features in ImageEncoder(sam)(image))
     write("encoder", ImageEncoder(sam), "fine middle coarse", {"image": image})
-    prompt = {"fine": fine, "middle": middle, "coarse": coarse, "mask": torch.zeros(MASK_SIDE, MASK_SIDE)}
-    write("decoder", Decoder(sam), "logits qualities pointers visibility", prompt, points=torch.zeros(3, 3))
+    objects = coarse.repeat(2, 1, 1, 1)
+    prompt = {"fine": fine, "middle": middle, "coarse": objects, "mask": torch.zeros(MASK_SIDE, MASK_SIDE)}
+    write("decoder", Decoder(sam), "logits qualities pointers visibility", prompt, points=torch.zeros(2, 3, 3))
     write("memory_encoder", MemoryEncoder(sam), "memory", {"coarse": coarse, "mask": torch.zeros(SIDE, SIDE)})
     memories = {"memories": torch.zeros(3, _CELLS**2, 64), "pointers": torch.zeros(3, 256), "ages": torch.arange(3)}
     write("memory_attention", MemoryAttention(sam), "features", {"coarse": coarse}, **memories)

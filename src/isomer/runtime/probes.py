@@ -112,7 +112,7 @@ def _edges() -> Inputs:
 def _sam2_decoder() -> Inputs:
     features = {"fine": _planes(56, 32, 0.1), "middle": _planes(28, 64), "coarse": _planes(14, 256)}
     points = np.array([(0.5, 0.5, 1), (0.1, 0.2, 0), (0.2, 0.3, 2), (0.8, 0.7, 3)], np.float32)
-    return features | {"mask": np.zeros((56, 56), np.float32), "points": points}
+    return features | {"mask": np.zeros((56, 56), np.float32), "points": points[None]}
 
 
 def _sam2_memory_attention() -> Inputs:

@@ -6,18 +6,18 @@ stays calm. Elsewhere the network reads its last alpha, carried along the flow.
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow
-from isomer.flow.warp import warp_backward
-from isomer.masks import Window
+from isomer.flow.warp import look_up, pixel_grid
+from isomer.masks import Window, join_windows, locate_window
 from isomer.media.images.decoded import Image
 from isomer.media.images.yuv import LUMA
-from isomer.networks.edges import SLOPE_UNIT, compute_trust
+from isomer.networks.edges import SLOPE_UNIT, TILE, compute_trust
 from isomer.stream import map_memory
 
 _CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
@@ -54,7 +54,7 @@ class EdgeMemory:
 
     def __init__(self) -> None:
         self.tiles: dict[int, list[Tile]] = {}
-        self._last: tuple[Image, NDArray[np.float32]] | None = None
+        self._last: Image | None = None  # gray, the map and alpha twice: four planes are warped as fast as one
 
     def clear(self) -> None:
         """Forget everything."""
@@ -62,34 +62,32 @@ class EdgeMemory:
 
     def keep(self, inputs: Image, alpha: NDArray[np.float32]) -> None:
         """Keep a grid's RGB and map, [h, w, 4], and its alpha before clipping."""
-        self._last = inputs, alpha
+        levels = cv2.addWeighted(alpha, 255, alpha, 0, 0, dtype=cv2.CV_8U)
+        self._last = np.asarray(cv2.merge([_to_gray(inputs), cv2.extractChannel(inputs, 3), levels, levels]), np.uint8)
 
     def carry(self, inputs: Image, windows: list[Window]) -> Image | None:
-        """Return the kept alpha as it lies in the next grid, and the trust in it, uint8 [h, w, 2]; None without one.
+        """Return the kept alpha as it lies in tiles of the next grid, and the trust in it; None without one.
 
-        Only the box around the windows is filled: of a calm picture it is a small part.
+        The result is uint8 [tiles, TILE, TILE, 2]. For speed the tiles are computed as one tall image.
         """
         if self._last is None or not windows:
             return None
-        rows, columns = (
-            slice(min(side.start for side in sides), max(side.stop for side in sides))
-            for sides in zip(*windows, strict=True)
-        )
-        last = np.zeros((*inputs.shape[:2], 2), np.uint8)
-        last[rows, columns] = _carry(*(values[rows, columns] for values in (inputs, *self._last)))
-        return last
+        box = join_windows(windows)
+        flow = estimate_flow(_to_gray(inputs[box]), np.asarray(cv2.extractChannel(self._last[box], 0), np.uint8))
+        pixels = pixel_grid(*inputs.shape[:2])
+        sources = np.concatenate([pixels[window] + flow[locate_window(window, box)] for window in windows])
+        tiles = np.concatenate([inputs[window] for window in windows])
+        gray, old_map, alpha, _ = (np.asarray(plane, np.uint8) for plane in cv2.split(look_up(self._last, sources)))
+        # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
+        change = cv2.dilate(cv2.absdiff(cv2.extractChannel(tiles, 3), old_map), _AROUND)
+        last = cv2.merge([alpha, compute_trust(_to_gray(tiles), gray) * (change <= 128)])
+        return np.asarray(last, np.uint8).reshape(-1, TILE, TILE, 2)
 
 
-def _carry(inputs: NDArray[Any], before: NDArray[Any], alpha: NDArray[Any]) -> cv2.typing.MatLike:
-    gray, old_gray = (np.asarray(cv2.cvtColor(x, cv2.COLOR_RGBA2GRAY), np.uint8) for x in (inputs, before))
-    old_map, old_alpha = cv2.extractChannel(before, 3), cv2.convertScaleAbs(alpha.clip(0, 1), alpha=255)
-    planes = np.asarray(cv2.merge([old_gray, old_map, old_alpha, old_alpha]), np.uint8)  # four are as fast as one
-    carried = [np.asarray(x, np.uint8) for x in cv2.split(warp_backward(planes, estimate_flow(gray, old_gray)))]
-    # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
-    change = cv2.dilate(cv2.absdiff(cv2.extractChannel(inputs, 3), carried[1]), _AROUND)
-    return cv2.merge([carried[2], compute_trust(gray, carried[0]) * (change <= 128)])
+def _to_gray(inputs: Image) -> Image:
+    return np.asarray(cv2.cvtColor(inputs, cv2.COLOR_RGBA2GRAY), np.uint8)
 
 
 def estimate_flow(gray: Image, before: Image) -> Flow:
     """Return the flow along which the last alpha is carried; stored maps have none, and a finer one gains little."""
-    return DISFlow("ultrafast", refinements=0).estimate_gray(gray, before)
+    return DISFlow("ultrafast", refinements=0, stride=6).estimate_gray(gray, before)

@@ -8,7 +8,7 @@ frame to frame is in `edge_memory`.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import cache, cached_property, lru_cache
 from itertools import count, product
 from typing import Any, NamedTuple
@@ -20,7 +20,15 @@ from numpy.typing import NDArray
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
-from isomer.masks import Window, find_outline, probability_from_uint8, touched_regions
+from isomer.masks import (
+    Mask,
+    Window,
+    find_outline,
+    join_windows,
+    locate_window,
+    probability_from_uint8,
+    touched_regions,
+)
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
@@ -45,6 +53,9 @@ _NEIGHBORS = np.ones((3, 3), np.uint8)
 # The tracker's outline runs inside loose hair. Where a second run can take back what is too much, its odds are raised.
 _HAIR_ODDS = 1.65
 _WITH_HAIR = np.array([round(255 * _HAIR_ODDS * n / (_HAIR_ODDS * n + 255 - n)) for n in range(256)], np.uint8)
+_THIN = 41  # cells across a part, below which it is a limb or a far object, and shows no strands of hair
+_RIM = 10  # cells around a thicker part that belong to it
+_LEAST_ALPHA = np.array([(n / 255 - 0.7) / 0.3 for n in range(256)], np.float32)  # there, by the tracker's map
 
 
 class _Grid(NamedTuple):
@@ -158,21 +169,21 @@ class EdgeRefiner:
         memory.tiles[cell] = at_rest + computed
         windows = [tile.window for tile in memory.tiles[cell]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
-        sums, weights = np.zeros((2, *padded.shape), np.float32), np.zeros(padded.shape, np.float32)
-        for window, output in zip(windows, outputs, strict=True):
-            sums[:, window[0], window[1]] += output
-            weights[window] += TILE_WEIGHTS
-        total = np.maximum(weights, np.float32(_MIN_WEIGHT))
-        cv2.accumulate(total - weights, sums[0], (padded > 127).view(np.uint8))
-        alpha, slope = np.divide(sums, total, out=sums)
-        if self._is_tracked:  # wisps that do not touch the tracker's objects are lines of the background
-            is_seen = alpha[inner] > _HAZE
-            is_wisp = is_seen & ~touched_regions(is_seen, rough > 127)
-            wisps = np.divmod(np.flatnonzero(is_wisp), columns)  # NumPy is far slower with a mask as the index
-            alpha[inner][wisps] = slope[inner][wisps] = 0
+        is_object = padded > 127
+        alpha, slope, is_far = is_object.astype(np.float32), np.zeros(padded.shape, np.float32), np.ones_like(padded)
+        if windows:
+            box = join_windows(windows)
+            alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, is_object[box])
+            if self._is_tracked:  # wisps that do not touch the tracker's objects are lines of the background
+                is_seen = alpha[box] > _HAZE
+                is_wisp = is_seen & ~touched_regions(is_seen, is_object[box])
+                wisps = np.divmod(np.flatnonzero(is_wisp), is_wisp.shape[1])  # as an index, a mask is far slower
+                alpha[box][wisps] = slope[box][wisps] = 0
         if is_first:
             memory.keep(inputs, alpha)
-        return _Grid(cell, alpha[inner], slope[inner], (weights[inner] == 0).view(np.uint8))
+        if self._is_tracked and self._edges != "matte" and windows:
+            _keep_thin_parts(alpha[box], padded[box])
+        return _Grid(cell, alpha[inner], slope[inner], is_far[inner])
 
     def _compute_tiles(self, inputs: Image, last: Image | None, windows: list[Window]) -> Iterator[Tile]:
         while windows:
@@ -180,7 +191,7 @@ class EdgeRefiner:
             some, windows, batch = windows[:size], windows[size:], _create_batch(size)
             batch["tiles"][: len(some)] = [inputs[window] for window in some]
             if last is not None:
-                batch["last"][: len(some)] = [last[window] for window in some]
+                batch["last"][: len(some)], last = last[:size], last[size:]
             yield from map(Tile, some, batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
 
 
@@ -201,6 +212,29 @@ _load_once = cache(_load)  # only on request: videos in several threads would wa
 
 def _create_batch(size: int) -> Inputs:
     return {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
+
+
+def _join_tiles(
+    windows: Sequence[Window], outputs: Sequence[NDArray[np.float32]], is_object: Mask
+) -> tuple[NDArray[np.float32], NDArray[np.float32], Mask]:
+    """Return the weighted means of alpha and its slope, and where no tile reaches, all for the box around the tiles."""
+    sums, weights = np.zeros((2, *is_object.shape), np.float32), np.zeros(is_object.shape, np.float32)
+    box = join_windows(windows)
+    for window, output in zip(windows, outputs, strict=True):
+        rows, columns = locate_window(window, box)
+        sums[:, rows, columns] += output
+        weights[rows, columns] += TILE_WEIGHTS
+    total = np.maximum(weights, np.float32(_MIN_WEIGHT))
+    cv2.accumulate(total - weights, sums[0], is_object.view(np.uint8))
+    alpha, slope = np.divide(sums, total, out=sums)
+    return alpha, slope, weights == 0
+
+
+def _keep_thin_parts(alpha: NDArray[np.float32], values: Image) -> None:
+    """Raise alpha on thin parts that the tracker is sure of: the network would wear them down, as it does hair."""
+    cores = cv2.erode((values > 127).view(np.uint8), np.ones((_THIN, _THIN), np.uint8))
+    is_thin = cv2.dilate(cores, np.ones((_THIN + 2 * _RIM,) * 2, np.uint8)) == 0
+    np.maximum(alpha, cv2.LUT(values * is_thin, _LEAST_ALPHA), out=alpha)
 
 
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:

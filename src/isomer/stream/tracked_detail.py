@@ -5,17 +5,18 @@ from __future__ import annotations
 import cv2
 import numpy as np
 
+from isomer.flow.correspondence import IntermediateFrame
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.interpolation import Interpolator
-from isomer.flow.warp import resize_map
-from isomer.masks import Probability, label_regions, remove_regions
-from isomer.objects.tracking.filling import Detail
-from isomer.stream import map_memory
-from isomer.stream.detail import DetailRefiner
-from isomer.stream.interpolated_frames import measure_doubt
+from isomer.flow.warp import locate_sources, look_up, resize_map
+from isomer.masks import Probability, find_outline, label_regions, remove_regions
+from isomer.objects.tracking.filling import Detail, PreviousFrame
+from isomer.stream.detail import DetailRefiner, KnownMap
+from isomer.stream.map_memory import RULES
 from isomer.system.timing import timed
 
-_MIN_WEIGHT = 0.75  # of detail anywhere in a frame, below which it would change hardly any pixel of the mask
+_DISAGREEMENT_WEIGHT = 3  # by which the weight of detail grows where the maps of both sides disagree
+_INERTIA = np.float32(0.6)  # weight of the frame before in the detail, where the picture is the same
 _NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two maps that get detail too
 _SPECK, _SPECK_SHARE = 24, 0.01  # area of a speck, at most: in pixels, and as a fraction of that of all objects
 
@@ -44,28 +45,34 @@ class TrackedDetail(Detail):
         self, interpolator: Interpolator, before: Probability, after: Probability, rough: Probability
     ) -> Probability:
         """Return the map of a frame that has a small close-up. Its outline is coarse, so detail counts everywhere."""
-        return self._refine(interpolator, before, after, rough) if self._refiner.is_on else rough
+        return self._refine(interpolator.between, rough, before, after) if self._refiner.is_on else rough
 
-    def draw_between(self, interpolator: Interpolator, before: Probability, after: Probability) -> Probability:
-        """Return the map of a frame between two with maps, with detail where both disagree and the flow fails."""
+    def draw_between(
+        self, interpolator: Interpolator, before: Probability, after: Probability, previous: PreviousFrame
+    ) -> Probability:
+        """Return the map of a frame between two with maps, with detail where the flow fails or both disagree."""
         carried = interpolator.carry(before, after)
-        rough, between = interpolator.draw_object(before, after, carried), interpolator.between
-        if not self._refiner.is_on or measure_doubt(before, after, between) <= map_memory.RULES.max_outline_doubt:
-            return rough
+        rough = interpolator.draw_object(before, after, carried)
+        doubt = 1 - interpolator.crop(interpolator.between.measure_reliability())
+        if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= RULES.max_outline_doubt:
+            return interpolator.paste(rough)
         rough = _remove_specks(rough)
         disagreement = cv2.blur(cv2.dilate(cv2.absdiff(*carried), _NEAR), _NEAR.shape)
-        weight = 2 * disagreement * resize_map(1 - between.measure_reliability(), *rough.shape)
-        if weight.max() < _MIN_WEIGHT:
-            return rough
-        detailed = self._refine(interpolator, before, after, rough)
-        return np.asarray(rough + np.minimum(weight, 1) * (detailed - rough), np.float32)
+        weight = doubt * (1 + _DISAGREEMENT_WEIGHT * disagreement)
+        link = previous.estimate_link()
+        detailed = self._refine(interpolator.between, interpolator.paste(rough), before, after, (previous.drawn, link))
+        # Where the picture is that of the frame before, a new opinion would be flicker.
+        last = look_up(previous.drawn, locate_sources(link.flow, before.shape, interpolator.window))
+        inertia = _INERTIA * cv2.blur(interpolator.crop(link.confidence), (5, 5))
+        steady = cv2.blendLinear(last, detailed[interpolator.window], inertia, 1 - inertia)
+        return interpolator.paste(rough + np.minimum(weight, 1) * (steady - rough))
 
     @timed("detail")
     def _refine(
-        self, interpolator: Interpolator, before: Probability, after: Probability, rough: Probability
+        self, between: IntermediateFrame, rough: Probability, before: Probability, after: Probability, *more: KnownMap
     ) -> Probability:
-        frame, _, *links = interpolator.between
-        known = list(zip((before, after), links, strict=True))
+        frame, _, *links = between
+        known = [*zip((before, after), links, strict=True), *more]
         return resize_map(self._refiner(frame.decoded, rough, links, known), *rough.shape)
 
 

@@ -131,7 +131,7 @@ class _ShotTracking:
         self._frames = HeldFrames(cached_frames=MAX_DELAY + MAX_KEY_DISTANCE)
         self._budgets, self._identities, self._starts_shot = budgets, identities, starts_shot
         self._pace = choose_pace(preset, search)
-        create_group = partial(ObjectGroup, has_trials=not self._pace.is_dense)
+        create_group = partial(ObjectGroup, saves_time=not self._pace.is_dense)
         main = create_group(create_tracker(self._frames), keep_main_object, detect=search.detect)
         self._groups = [main]
         if identities:
@@ -145,6 +145,7 @@ class _ShotTracking:
         self._point = search.point if start == 0 else None
         self._last: tuple[int, Propose] = -1, _abstain  # position and proposer of the last frame
         self._reached = 0  # last key frame that the objects have reached
+        self._checked: int | None = None  # last key frame for which a small close-up may stand in
         self._chosen: int | None = None  # last key frame of the last choice
 
     def add(self, frame: Frame, propose: Propose, may_be_key: bool) -> Iterator[Interval]:
@@ -211,8 +212,8 @@ class _ShotTracking:
         """Track the objects into the new key frames; choose again when half of the frames that wait are new."""
         last = self._keys[-1]
         for source, target in pairwise(self._keys):
-            for group in self._groups if target > self._reached else ():
-                group.advance(source, target)
+            if target > self._reached:
+                self._advance(source, target)
         self._reached = last
         self._named.begin()
         if self._chosen is None or last - self._chosen >= (1 if is_end else TRACKING.look_ahead // 2):
@@ -220,6 +221,15 @@ class _ShotTracking:
             for group in self._groups:
                 group.choose(is_end)
         self._named.name_others(self._keys[0])
+
+    def _advance(self, source: int, target: int) -> None:
+        """Track the objects into a key frame. A calm one is only checked, but never two in a row: masks would drift."""
+        is_calm = target - source > TRACKING.calm_distance and target > TRACKING.check_start
+        if is_calm and source != self._checked:
+            self._checked = target
+        for group in self._groups:
+            if not (target == self._checked and group.tracker.confirm(group.tracks, source, target)):
+                group.advance(source, target)
 
     def _finish_interval(self, is_end: bool) -> Interval:
         """Return the frames before the second key frame, and forget them."""

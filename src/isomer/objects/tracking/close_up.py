@@ -43,6 +43,14 @@ class Candidate(NamedTuple):
         return iou(self.logits > 1, self.logits > -1)
 
 
+class Sought(NamedTuple):
+    """What is known of an object that is to be found in a frame."""
+
+    references: Sequence[Memory]
+    recent: Sequence[Memory | None] = ()  # the nearest first
+    expected: Mask | None = None
+
+
 def prefer_large(candidates: Sequence[Candidate]) -> Candidate:
     """Return the largest of the candidates that are nearly the best: rather a whole person than a shirt."""
     needed = _NEARLY_BEST * max(candidate.quality for candidate in candidates)
@@ -125,15 +133,17 @@ class CloseUp:
     def find(
         self, references: Sequence[Memory], *recent: Memory | None, expected: Mask | None = None
     ) -> Proposal | None:
-        """Return the object of other frames, with logits of the whole frame; None if it is not visible.
+        """Return `find_all` of one object."""
+        return self.find_all([Sought(references, recent, expected)])[0]
 
-        Of SAM 2's three masks, it prefers the one that is like the expected mask: not now a shirt, then its wearer.
+    def find_all(self, objects: Sequence[Sought]) -> list[Proposal | None]:
+        """Return objects of other frames, with logits of the whole frame; None for one that is not visible.
+
+        The decoder takes them as one batch. The attention does not: it would be compiled for each number of objects.
         """
-        proposals = self._sam.decode(self._sam.attend(self._features, references, *recent))
-        shape = proposals[0].logits.shape
-        near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
-        best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))
-        return best._replace(logits=self._paste(best.logits)) if best.is_visible else None
+        features = [self._sam.attend(self._features, sought.references, *sought.recent) for sought in objects]
+        answers = self._sam.decode_batch(features, [()] * len(objects)) if objects else []
+        return [self._choose(answer, sought.expected) for answer, sought in zip(answers, objects, strict=True)]
 
     def memorize(self, mask: Logits | Proposal) -> Memory:
         """Return the memory of the object's mask, a given one or that of `find`."""
@@ -147,6 +157,13 @@ class CloseUp:
         """Whether a mask reaches a border of the part behind which the frame goes on."""
         outside = ~draw_box((*self._corner, *self._sides), self._shape)
         return bool(cv2.dilate(outside.view(np.uint8), np.ones((7, 7), np.uint8))[mask].any())
+
+    def _choose(self, proposals: Sequence[Proposal], expected: Mask | None) -> Proposal | None:
+        """Of SAM 2's three masks, prefer the one that is like the expected: not now a shirt, then its wearer."""
+        shape = proposals[0].logits.shape
+        near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
+        best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))
+        return best._replace(logits=self._paste(best.logits)) if best.is_visible else None
 
     def _locate(self, points: Sequence[Point]) -> NDArray[np.float64]:
         """Return points of the frame as fractions of the part's sides, [N, 2]."""

@@ -6,22 +6,24 @@ memory, so intervals can be filled side by side, with the same result on any num
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from functools import partial
 from itertools import pairwise
 from threading import Lock
 from typing import NamedTuple
 
 import numpy as np
 
+from isomer.flow.correspondence import Correspondence
 from isomer.flow.cuts import is_repeated_frame
 from isomer.flow.frame_window import FrameWindow
-from isomer.flow.interpolation import Interpolator
+from isomer.flow.interpolation import Interpolator, find_way
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability
 from isomer.networks.sam2 import SMALL_SIDE, Memory, Sam2
 from isomer.objects.geometry import coverage
 from isomer.objects.rules import TRACKING
-from isomer.objects.tracking.close_up import CloseUp, place_tight_window
+from isomer.objects.tracking.close_up import CloseUp, Sought, place_tight_window
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.track import MIN_OVERLAP, Track, to_map, unite
 from isomer.system.prefetch import check_stop
@@ -29,7 +31,15 @@ from isomer.system.timing import timed
 
 _FLOW_WEIGHT = 1.5  # of the logits that the flow brings, where it is reliable; they have twice the resolution
 _EXCESS = np.float32(0.5)  # logit by which small masks are too large: the offsets of the full size reach twice as far
+_TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
+
+
+class PreviousFrame(NamedTuple):
+    """The frame before one that is being filled."""
+
+    drawn: Probability
+    estimate_link: Callable[[], Correspondence]  # to it; most frames do without
 
 
 class Detail:
@@ -45,9 +55,11 @@ class Detail:
         """Return the map of a frame that has a small close-up, given the maps of a frame before it and after it."""
         return rough
 
-    def draw_between(self, interpolator: Interpolator, before: Probability, after: Probability) -> Probability:
+    def draw_between(
+        self, interpolator: Interpolator, before: Probability, after: Probability, previous: PreviousFrame
+    ) -> Probability:
         """Return the map of a frame between two frames with maps."""
-        return interpolator.draw_object(before, after)
+        return interpolator.paste(interpolator.draw_object(before, after))
 
 
 class FinishedFrame:
@@ -121,14 +133,10 @@ class Filler:
             return measure_gap(frames, start, end, stops[start].united, stops[end].united) / TRACKING.small_gap
 
         def add_stop(start: int, middle: int, end: int) -> None:
-            stops[middle] = self._find_small(frames, middle, (stops[start], stops[end]), (first, last))
-
-        def may_add(gap: float) -> bool:
-            limit = round(TRACKING.small_share * (last.position - first.position))
-            return len(stops) - 2 < limit or gap > TRACKING.urgent_gap
+            stops[middle] = self._draw_small(frames, middle, (stops[start], stops[end]), (first, last))
 
         if self._sam:
-            divide(first.position, last.position, measure, add_stop, may_add)
+            divide(first.position, last.position, measure, add_stop)
         for start, end in pairwise(sorted(stops)):
             yield from self._interpolate(frames, stops[start], stops[end], objects)
 
@@ -144,20 +152,26 @@ class Filler:
         """Yield the frames from a finished one to the next, without that, with the flow alone."""
         before, after = (self.draw(frames, finished, objects) for finished in (first, last))
         start, end = first.position, last.position
-        filled, shown = before, frames.frame(start)
+        filled, shown, traces = before, frames.frame(start), (before.united > _TRACE, after.united > _TRACE)
         yield filled
         for position in range(start + 1, end):
             check_stop()
             if (first.logits or last.logits) and not is_repeated_frame(shown, frames.frame(position)):
                 with timed("interpolation"):
-                    interpolator = Interpolator(frames.between(start, position, end), before.united.shape)
-                    maps = {t: interpolator.draw_object(before.objects[t], after.objects[t]) for t in objects}
-                    filled = FilledFrame(self._detail.draw_between(interpolator, before.united, after.united), maps)
+                    between = frames.between(start, position, end)
+                    interpolator = Interpolator(between, before.united.shape, find_way(between, *traces))
+                    maps = {
+                        t: interpolator.paste(interpolator.draw_object(before.objects[t], after.objects[t]))
+                        for t in objects
+                    }
+                    previous = PreviousFrame(filled.united, partial(frames.link, position, position - 1))
+                    united = self._detail.draw_between(interpolator, before.united, after.united, previous)
+                    filled = FilledFrame(united, maps)
                 shown = frames.frame(position)
             yield filled
 
     @timed("small close-ups")
-    def _find_small(
+    def _draw_small(
         self,
         frames: FrameWindow,
         position: int,
@@ -173,14 +187,14 @@ class Filler:
         carried = {track: interpolator.carry(before.limit_logits(track), after.limit_logits(track)) for track in tracks}
         expected = {track: np.maximum(*pair) > 0 for track, pair in carried.items()}
         around = np.any([*expected.values(), interpolator.find_middle(before.united, after.united)], 0)
-        found = _find_objects(self._sam, frames, position, around, expected, keys)
+        found = find_small(self._sam, frames, position, around, expected, keys)
 
         flow_weight = _FLOW_WEIGHT * resize_map(interpolator.between.measure_reliability(), *shape)
         logits = {}
         for track, pair in carried.items():
             is_in_both = track in before.logits and track in after.logits
             if track in found and (is_in_both or _is_on_its_way(track, found[track] > 0, expected[track], near)):
-                logits[track] = found[track] - _EXCESS + flow_weight * interpolator.blend(*pair)
+                logits[track] = found[track] + flow_weight * interpolator.blend(*pair)
             elif is_in_both:  # it may be too small for this close-up
                 logits[track] = interpolator.blend(*pair)
         finished = FinishedFrame(position, {t: values for t, values in logits.items() if values.max() > 0}, shape)
@@ -190,7 +204,7 @@ class Filler:
         return finished
 
 
-def _find_objects(
+def find_small(
     sam: Sam2,
     frames: FrameWindow,
     position: int,
@@ -200,17 +214,17 @@ def _find_objects(
 ) -> dict[Track, Logits]:
     """Return the logits of the objects that SAM 2 finds in a small close-up; it is widened once if it cuts one off."""
     memories = [key.recall(sam, frames) for key in keys]
+    sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
     found: dict[Track, Logits] = {}
     for _ in range(2):
-        close_up, found = _look_closely(sam, frames, position, around), {}
-        for track, mask in expected.items():
-            if proposal := close_up.find([known[track] for known in memories if track in known], expected=mask):
-                found[track] = proposal.logits
+        close_up = _look_closely(sam, frames, position, around)
+        proposals = zip(expected, close_up.find_all(sought), strict=True)
+        found = {track: proposal.logits for track, proposal in proposals if proposal}
         masks = [logits > 0 for logits in found.values()]
         if not any(map(close_up.cuts_off, masks)):
             break
         around = np.any([around, *masks], 0)
-    return found
+    return {track: logits - _EXCESS for track, logits in found.items()}
 
 
 def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:

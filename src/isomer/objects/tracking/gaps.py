@@ -42,7 +42,7 @@ def divide(
     target: int,
     measure: Callable[[int, int], float],
     add: Callable[[int, int, int], None],
-    may_add: Callable[[float], bool],
+    may_add: Callable[[float], bool] = lambda _: True,
 ) -> list[int]:
     """Halve the parts of an interval, the worst first, until no gap is above 1 or there is no time left.
 

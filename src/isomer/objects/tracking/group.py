@@ -13,7 +13,7 @@ from isomer.objects.detection.things import is_same_box, list_beings
 from isomer.objects.geometry import box_around, contact, coverage, draw_box, subtract
 from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
-from isomer.objects.tracking.outline import find_core, outline_objects, select_shown
+from isomer.objects.tracking.outline import find_core, is_plain, outline_objects, select_shown
 from isomer.objects.tracking.scenery import find_motion, is_at_rest
 from isomer.objects.tracking.track import CLICKED, Track
 from isomer.objects.tracking.votes import Votes
@@ -36,7 +36,7 @@ class ObjectGroup:
         in_front: The group whose objects are none of this one.
         detect: Finds people and animals for first outlines; None for no detector.
         max_objects: Number of objects at one time that the votes may begin.
-        has_trials: Whether later candidates have to pass on small close-ups first.
+        saves_time: Whether later candidates have to pass on small close-ups first, and plain ones get no finer outline.
 
     Attributes:
         tracker: The same tracker.
@@ -51,12 +51,12 @@ class ObjectGroup:
         in_front: ObjectGroup | None = None,
         detect: Detect | None = None,
         max_objects: int = TRACKING.max_objects,
-        has_trials: bool = False,
+        saves_time: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.votes = Votes(tracker.frames)
         self.tracker, self._select, self._in_front, self._detect = tracker, select, in_front, detect
-        self._max_objects, self._has_trials = max_objects, has_trials
+        self._max_objects, self._saves_time = max_objects, saves_time
         self._shown: dict[int, Mask] = {}  # the last result of `read_votes`
         self._refused: dict[int, Mask] = {}  # by position: regions of which no object has come
         self._needs_votes = False  # whether the last choice had too few for something large that is new
@@ -302,10 +302,12 @@ class ObjectGroup:
         beings = select_shown(list_beings(detections), free, total_area)
         boxes = (draw_box(box, free.shape) for being in beings for box in being)
         around = np.any([free if self._in_front else shown | drawn, *boxes], 0)
-        close_up = tracker.close_up(position, around, is_finer=True)
+        is_finer = not (self._saves_time and is_plain(tracker.close_up(position, around), free))
+        close_up = tracker.close_up(position, around, is_finer=is_finer)
         outlines = outline_objects(close_up, shown | drawn, free, total_area, beings)
+        del close_up  # and with a finer one its encoder
         del outlines[self._max_objects - self._count_voted() :]
-        if self._has_trials and self._is_chosen and outlines:  # later candidates are mostly refused
+        if self._saves_time and self._is_chosen and outlines:  # later candidates are mostly refused
             outlines = list(compress(outlines, map(is_accepted, self._try(outlines, position))))
         tracks = [tracker.begin(position, logits, around) for logits in outlines]
         self.trace(tracks, position)

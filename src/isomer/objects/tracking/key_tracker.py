@@ -13,16 +13,17 @@ from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits, Mask, Probability
 from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
-from isomer.objects.geometry import Box, coverage
-from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp, place_window
-from isomer.objects.tracking.filling import FinishedFrame
+from isomer.objects.geometry import Box, coverage, measure_thickness
+from isomer.objects.rules import TRACKING
+from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp, Sought, place_window
+from isomer.objects.tracking.filling import FinishedFrame, find_small
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
 from isomer.system.prefetch import check_stop
 
 MAX_CLOSE_UPS = 160
-"""Number of close-ups whose features are kept, 1.6 MB each at the usual size."""
+"""Number of close-ups whose features are kept, 3 MB each at the usual size."""
 LAST_LOGITS = -2, 4
 """Limits of an object's last logits in its next ones; SAM 2 loses parts more often than it invents them."""
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
@@ -70,7 +71,8 @@ class KeyFrameTracker:
         """
         window = place_window(around)
         if is_finer and around.size >= _MIN_FINER**2:
-            return CloseUp(self._sam, self.frames.image(position), window, around.shape, self._side + SIDE_STEP)
+            image, side = self.frames.image(position), self._side + SIDE_STEP
+            return CloseUp(self._sam.with_own_encoder(), image, window, around.shape, side)
         if (close_up := self._close_ups.pop((position, window), None)) is None:
             image, shape = self.frames.image(position), self.frames.map_shape(position)
             close_up = CloseUp(self._sam, image, window, shape, self._side)
@@ -114,26 +116,24 @@ class KeyFrameTracker:
         carried = {track: carry_map(track.logits[source], flow) for track in tracks if source in track.logits}
         expected = [carried[track] > 0 if track in carried else nothing for track in tracks]
         count = self._memories if beyond is None else max(self._memories, 2)
-
-        def find(close_up: CloseUp) -> list[Proposal | None]:
-            pairs = zip(tracks, expected, strict=True)
-            return [close_up.find(t.references, *t.recall(source, target, count), expected=mask) for t, mask in pairs]
+        sought = [
+            Sought(t.references, t.recall(source, target, count), m) for t, m in zip(tracks, expected, strict=True)
+        ]
 
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
-        proposals = find(close_up)
-        # Whether an end in the whole frame would be a search, with too few pixels; the larger sides have enough.
-        is_sought = self._side <= SIDE and (not area.any() or close_up.window != WHOLE_FRAME)
+        proposals = close_up.find_all(sought)
+        is_sought = not area.any() or close_up.window != WHOLE_FRAME  # if it ends in the whole frame
         for is_last_try in False, True:  # first a wider close-up, then the whole frame
             found = _unite_proposals(proposals, nothing)
             if not found.any() or close_up.cuts_off(found):
                 wider = self.close_up(target, area | found if found.any() and not is_last_try else nothing)
-                close_up, proposals = wider, proposals if wider is close_up else find(wider)
+                close_up, proposals = wider, proposals if wider is close_up else wider.find_all(sought)
         found = _unite_proposals(proposals, nothing)
         if close_up.window == WHOLE_FRAME and is_sought and _MIN_GAIN * _measure_area(place_window(found)) <= 1:
             # It was sought in the whole frame, where its mask is coarse and its memories have another scale.
             closer = self.close_up(target, found)
-            again = find(closer)
+            again = closer.find_all(sought)
             is_complete = all(new or not old for new, old in zip(again, proposals, strict=True))
             if is_complete and not closer.cuts_off(_unite_proposals(again, nothing)):
                 close_up, proposals = closer, again
@@ -147,6 +147,24 @@ class KeyFrameTracker:
                     logits = self._hindsight.revise(track.logits | {target: logits}, [target, beyond])
                 track.logits[target] = logits
                 track.memories[target] = cache(partial(close_up.memorize, proposal._replace(logits=logits)))
+
+    def confirm(self, tracks: Sequence[Track], source: int, target: int) -> bool:
+        """Carry objects into a frame along the flow, if a small close-up shows them there too; return whether so."""
+        if not tracks or any(source not in track.logits for track in tracks):
+            return False
+        known = FinishedFrame(source, {track: track.logits[source] for track in tracks}, self.frames.map_shape(source))
+        flow = self.frames.link(target, source).flow
+        carried = {track: carry_map(logits, flow) for track, logits in known.logits.items()}
+        expected = {track: logits > 0 for track, logits in carried.items()}
+        found = find_small(self._sam, self.frames, target, np.any([*expected.values()], 0), expected, [known])
+        errors = (measure_thickness(mask ^ (found[t] > 0)) if t in found else 1 for t, mask in expected.items())
+        if max(errors) > TRACKING.max_gap_thickness:
+            return False
+        for track in tracks:
+            track.logits[target] = carried[track]
+            if source in track.memories:
+                track.memories[target] = track.memories[source]
+        return True
 
     def settle(self, tracks: Sequence[Track], keys: Sequence[int]) -> None:
         """Revise the objects in the first of some key frames with the others; call it once for a key frame."""

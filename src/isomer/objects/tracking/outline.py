@@ -27,6 +27,7 @@ from isomer.objects.tracking.wholes import Proposals, Whole
 
 _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
 _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
+_PLAIN = 0.96  # IoU of a mask and a map from which on they draw a region alike
 _MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
 _MAX_TAKEN = 0.7  # fraction of one that other objects may have
 _MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
@@ -49,6 +50,12 @@ def select_shown(beings: Sequence[Sequence[Box]], free: Mask, total_area: float)
         for being, box in zip(beings, boxes, strict=True)
         if np.count_nonzero(box & free) > max(_MIN_FILL * np.count_nonzero(box), TRACKING.min_area * total_area)
     ]
+
+
+def is_plain(close_up: CloseUp, region: Mask) -> bool:
+    """Whether SAM 2 draws a region of a map as the map does, so that more pixels would show nothing new."""
+    candidates = close_up.decode(spread_points(region, 3), box=box_around(region)) if region.any() else []
+    return any(iou(candidate.mask, region) > _PLAIN for candidate in candidates)
 
 
 def outline_objects(
