@@ -1,7 +1,7 @@
 """Filling: the maps of the frames between two finished key frames, by the cheapest means that works.
 
-That is the optical flow or, where it loses the objects, SAM 2 on a small close-up. Filling changes nothing and has no
-memory, so intervals can be filled side by side, with the same result on any number of cores.
+That is the optical flow or, where it loses the objects, SAM 2 on a small close-up. Filling changes nothing and knows
+no other interval, so several can be filled side by side, with the same result on any number of cores.
 """
 
 from __future__ import annotations
