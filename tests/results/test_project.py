@@ -37,7 +37,7 @@ def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "clip").mkdir()
     for frame, _ in render_boxes(BOXES, COUNT):
         write_image(folder / "clip" / f"{frame.name}.png", frame.image)
-    options = VideoOptions(backend=ColorBackend(), key_interval=6)  # the flow is blind to the green box that pops up
+    options = VideoOptions(backend=ColorBackend(), key_interval=1)  # the flow is blind to the green box that pops up
     find_objects(folder / "clip", options, folder / "clip.isomer.json", folder / "sheet.png")
     return folder
 

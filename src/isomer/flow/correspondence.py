@@ -149,7 +149,7 @@ class KeyFrameMatcher:
         if before is None or starts_shot:
             return None
         grays = [before, *map(self.gray, frames), after]
-        return match_interval(frames, grays, lambda later, earlier: Step(self.link(grays[later], grays[earlier])))
+        return match_interval(frames, grays, lambda later, earlier: FlowStep(self.link(grays[later], grays[earlier])))
 
     def gray(self, frame: Frame) -> NDArray[np.uint8]:
         """Return the gray image on which the flow is estimated, uint8 [h, w]."""
@@ -160,7 +160,7 @@ class KeyFrameMatcher:
         return _add_confidence(self._dis.estimate_gray(image, other), image, other)
 
 
-class Step:
+class FlowStep:
     """One estimate of the flow, of which those of longer intervals are joined.
 
     They are joined at half the size, in a quarter of the time and memory: the estimate has no finer detail.
@@ -190,7 +190,7 @@ class Step:
 
 
 def match_interval(
-    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], Step]
+    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], FlowStep]
 ) -> KeyFrameInterval:
     """Return the interval between two key frames.
 
@@ -208,7 +208,7 @@ def match_interval(
     return KeyFrameInterval(_enlarge(to_after[0]), _enlarge(to_before[-1]), IntermediateFrames(frames, grays, links))
 
 
-def _link_steps(last: int, estimate: Callable[[int, int], Step]) -> Iterator[tuple[int, Step]]:
+def _link_steps(last: int, estimate: Callable[[int, int], FlowStep]) -> Iterator[tuple[int, FlowStep]]:
     """Yield the last frame of each step, as a number, and the step; long ones lose fast objects."""
     for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
         step = estimate(stop, start)

@@ -10,10 +10,10 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import (
     Correspondence,
+    FlowStep,
     IntermediateFrame,
     KeyFrameInterval,
     KeyFrameMatcher,
-    Step,
     match_interval,
 )
 from isomer.media import Frame
@@ -33,7 +33,7 @@ class FrameWindow(ABC):
     def __init__(self, cached_frames: int) -> None:
         self._cached_frames = cached_frames
         self._matches: OrderedDict[tuple[int, int], KeyFrameInterval] = OrderedDict()
-        self._steps: dict[tuple[int, int], Step] = {}  # the estimates that these are joined from
+        self._steps: dict[tuple[int, int], FlowStep] = {}  # the estimates that these are joined from
         self._grays: dict[int, NDArray[np.uint8]] = {}
 
     @abstractmethod
@@ -78,10 +78,10 @@ class FrameWindow(ABC):
         matcher, frames = KeyFrameMatcher(MAP_SIZE), list(map(self.frame, range(start, end + 1)))
         self._grays |= {n: matcher.gray(frame) for n, frame in enumerate(frames, start) if n not in self._grays}
 
-        def estimate(later: int, earlier: int) -> Step:
+        def estimate(later: int, earlier: int) -> FlowStep:
             step = start + earlier, start + later
             if step not in self._steps:
-                self._steps[step] = Step(matcher.link(self._grays[step[1]], self._grays[step[0]]))
+                self._steps[step] = FlowStep(matcher.link(self._grays[step[1]], self._grays[step[0]]))
             return self._steps[step]
 
         return match_interval(frames[1:-1], [self._grays[n] for n in range(start, end + 1)], estimate)
