@@ -234,7 +234,8 @@ def _keep_thin_parts(alpha: NDArray[np.float32], values: Image) -> None:
     """Raise alpha on thin parts that the tracker is sure of: the network would wear them down, as it does hair."""
     cores = cv2.erode((values > 127).view(np.uint8), np.ones((_THIN, _THIN), np.uint8))
     is_thin = cv2.dilate(cores, np.ones((_THIN + 2 * _RIM,) * 2, np.uint8)) == 0
-    np.maximum(alpha, cv2.LUT(values * is_thin, _LEAST_ALPHA), out=alpha)
+    inner = cv2.erode(values, _NEIGHBORS)  # the outline itself is the network's to draw
+    np.maximum(alpha, cv2.LUT(inner * is_thin, _LEAST_ALPHA), out=alpha)
 
 
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
