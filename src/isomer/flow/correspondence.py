@@ -74,7 +74,7 @@ class IntermediateFrames:
     Args:
         frames: The frames.
         grays: Their gray images, with those of the key frames at both ends.
-        links: Halved correspondences to both key frames, by the index in `grays`, of the frames at which a step ends.
+        links: Reduced correspondences to both key frames, by the index in `grays`, of the frames at which a step ends.
     """
 
     def __init__(
@@ -163,21 +163,21 @@ class KeyFrameMatcher:
 class FlowStep:
     """One estimate of the flow, of which those of longer intervals are joined.
 
-    They are joined at half the size, in a quarter of the time and memory: the estimate has no finer detail.
-
     Args:
         link: Correspondence from a frame to an earlier one.
+        reduction: Times by which it is made smaller. At half the size, joining takes a quarter of the time and memory,
+            and the flow loses nothing. Its confidence gets coarser, with which the main network's maps flicker more.
 
     Attributes:
-        backward: The same, halved.
+        backward: The same, reduced.
     """
 
-    def __init__(self, link: Correspondence) -> None:
-        self.backward = _halve(link)
+    def __init__(self, link: Correspondence, reduction: int = 1) -> None:
+        self.backward, self._lost_side = _reduce(link, reduction), _LOST_SIDE // reduction
 
     @cached_property
     def forward(self) -> Correspondence:
-        """The opposite correspondence, halved; estimating it takes longer and is no better."""
+        """The opposite correspondence, reduced; estimating it takes longer and is no better."""
         flow, confidence, (later, earlier) = self.backward
         opposite, _ = warp_flow(-flow, confidence, -flow)  # faster than `warp_backward` of the flow alone
         confidence = _add_confidence(_resize_flow(opposite, later.shape), earlier, later).confidence
@@ -186,7 +186,7 @@ class FlowStep:
     @cached_property
     def is_reliable(self) -> bool:
         """Whether it has lost no object."""
-        return bool(cv2.blur(self.backward.confidence, (_LOST_SIDE // 2,) * 2).min() > _LOST_CONFIDENCE)
+        return bool(cv2.blur(self.backward.confidence, (self._lost_side,) * 2).min() > _LOST_CONFIDENCE)
 
 
 def match_interval(
@@ -237,20 +237,22 @@ def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint
     return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
 
 
-def _halve(link: Correspondence) -> Correspondence:
-    """Return a correspondence at half the size of its images."""
-    height, width = (side // 2 for side in link.confidence.shape)
+def _reduce(link: Correspondence, reduction: int) -> Correspondence:
+    """Return a correspondence that is so many times smaller than its images."""
+    height, width = (side // reduction for side in link.confidence.shape)
     flow, confidence, images = link
     return Correspondence(_resize_flow(flow, (height, width)), resize_map(confidence, height, width), images)
 
 
 def _enlarge(link: Correspondence) -> Correspondence:
-    """Return a halved correspondence at the size of its images."""
+    """Return a reduced correspondence at the size of its images."""
     flow, confidence, images = link
     return Correspondence(_resize_flow(flow, images[0].shape), resize_map(confidence, *images[0].shape), images)
 
 
 def _resize_flow(flow: Flow, shape: tuple[int, ...]) -> Flow:
+    if flow.shape[:2] == shape:
+        return flow
     scaled = cv2.transform(flow, np.diag(np.divide(shape[::-1], flow.shape[1::-1])))
     return np.asarray(cv2.resize(scaled, shape[::-1]), np.float32)
 

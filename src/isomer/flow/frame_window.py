@@ -81,7 +81,7 @@ class FrameWindow(ABC):
         def estimate(later: int, earlier: int) -> FlowStep:
             step = start + earlier, start + later
             if step not in self._steps:
-                self._steps[step] = FlowStep(matcher.link(self._grays[step[1]], self._grays[step[0]]))
+                self._steps[step] = FlowStep(matcher.link(self._grays[step[1]], self._grays[step[0]]), reduction=2)
             return self._steps[step]
 
         return match_interval(frames[1:-1], [self._grays[n] for n in range(start, end + 1)], estimate)
