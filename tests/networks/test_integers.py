@@ -47,7 +47,7 @@ def test_integers_agree_with_floating_point(run, backend: str) -> None:
     pytest.importorskip({"onnx": "onnxruntime"}.get(backend, backend))
     expected, actual = run(Runtime("openvino", precision="float")), run(Runtime(backend, precision="int8"))
     for first, second in zip(expected, actual, strict=True):
-        assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.97
+        assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.98
 
 
 def test_transposed_weights_become_convolutions_too() -> None:

@@ -150,7 +150,7 @@ NETWORKS = {
             448,
             ("float32", "bfloat16", "int8"),
             quantized=("sam2_encoder.onnx", "sam2_memory_attention.onnx"),
-            float32_only=("sam2_decoder.onnx",),
+            float32_only=("sam2_memory_encoder.onnx", "sam2_decoder.onnx"),
             # For the others, fixed shapes are faster, and OpenVINO 2025.0 computes wrong values without them.
             open_shapes=("sam2_decoder.onnx",),
         ),
