@@ -81,6 +81,12 @@ def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog
     assert load_or_create(None, lambda folder: "read", lambda: "made", raise_disk_full) == "made"
 
 
+def test_the_first_run_gets_what_later_runs_will_read(tmp_path: Path) -> None:
+    """OpenVINO 2025.0 stores the memory attention wrongly on some processors; the self-test has to see that."""
+    runs = [load_or_create(tmp_path / "openvino-0", lambda _: "wrong", lambda: "right", print) for _ in range(2)]
+    assert runs == ["wrong", "wrong"]
+
+
 def test_entry_of_a_faster_process_stays(tmp_path: Path) -> None:
     folder = tmp_path / "openvino-0"
 
@@ -131,9 +137,9 @@ def test_entry_depends_on_the_weights_beside_a_graph(tmp_path: Path) -> None:
 
 def test_the_entries_that_were_used_longest_ago_go_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def use(name: str, size: int = 1000) -> str:
-        return load_or_create(
-            tmp_path / name, lambda _: "read", lambda: "made", lambda _, new: (new / "net").write_bytes(bytes(size))
-        )
+        was_there = (tmp_path / name).exists()
+        load_or_create(tmp_path / name, str, str, lambda _, new: (new / "net").write_bytes(bytes(size)))
+        return "read" if was_there else "made"
 
     monkeypatch.setattr("isomer.runtime.cache.MAX_BYTES", 3500)
     killed, unfinished, kept = "." + 32 * "a", "." + 32 * "b", ["facebook--detr-1d5f", "tested-0"]

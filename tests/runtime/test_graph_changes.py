@@ -30,9 +30,22 @@ def test_no_rounding_is_left_when_onnx_runtime_divides_a_graph(graph, tmp_path, 
     assert capfd.readouterr().err == ""
 
 
+def test_only_limits_that_limit_nothing_are_removed():
+    pytest.importorskip("openvino")
+    from isomer.runtime.openvino_core import core, ov
+    from isomer.runtime.openvino_faults import remove_endless_limits
+
+    ops, numbers = ov.opset13, ov.opset13.parameter([3], np.int64)
+    limits = ops.minimum(np.int64(2**63 - 1), numbers), ops.minimum(numbers, np.int64(2))
+    model = remove_endless_limits(ov.Model([ops.negative(limit) for limit in limits], [numbers]))
+    assert sum(node.get_type_name() == "Minimum" for node in model.get_ops()) == 1
+    results = core().compile_model(model, "CPU")(np.array([-1, 0, 3])).to_tuple()
+    np.testing.assert_array_equal(results, [[1, 0, -3], [1, 0, -2]])
+
+
 def test_the_conversions_that_fail_on_arm_are_replaced_by_the_same_values():
     pytest.importorskip("openvino")
-    from isomer.runtime.arm_faults import avoid_joined_conversions
+    from isomer.runtime.openvino_faults import avoid_joined_conversions
     from isomer.runtime.openvino_core import core, ov
 
     ops, values = ov.opset13, np.array([-1, 0, 3])

@@ -99,9 +99,10 @@ def load_or_create(
             (temporary / _CHECKSUMS).write_bytes(_list_checksums(temporary))
             with suppress(OSError):
                 temporary.replace(folder)
-            # If another process was faster, its entry counts: it may have timed the precisions differently.
-            if temporary.exists() and (stored := _read_entry(folder, read)):
-                return stored[0]
+            # The first run takes what later ones will, so that a self-test finds a runtime that stores it wrongly.
+            # The entry may also be that of a faster process, which has timed the precisions differently.
+            if stored := _read_entry(folder, read):
+                network = stored[0]
         except (OSError, RuntimeError) as error:  # RuntimeError: from OpenVINO, if the disk is full
             _log.info("%s: cannot store the converted network there (%s)", folder.parent, reason(error))
         finally:

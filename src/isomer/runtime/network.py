@@ -112,7 +112,7 @@ def _note_missing_device(device: str) -> None:
 
 
 def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams: int) -> NetworkFunction:
-    from isomer.runtime.arm_faults import avoid_joined_conversions
+    from isomer.runtime.openvino_faults import avoid_joined_conversions, remove_endless_limits
     from isomer.runtime.integer_matrices import adapt_to_processor
     from isomer.runtime.openvino_core import compile_model, core, ov, to_float
 
@@ -131,7 +131,7 @@ def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams
     @lru_cache(maxsize=4)
     def compile_for(**shapes: tuple[int, ...]) -> tuple[ov.CompiledModel, list[ov.InferRequest]]:
         def read() -> ov.Model:
-            network = avoid_joined_conversions(core().read_model(path))
+            network = avoid_joined_conversions(remove_endless_limits(core().read_model(path)))
             if way.precision != "int8":
                 network = to_float(network)
             elif isinstance(path, Path) and path.suffix == ".onnx":
