@@ -50,6 +50,21 @@ class FrameMotion(NamedTuple):
     starts_shot: bool
 
 
+class FramePair(NamedTuple):
+    """Two frames between which a flow is estimated."""
+
+    frame: Frame
+    other: Frame
+    step: int  # frames from the one to the other, negative if that is earlier; 0 in a shot of one frame
+
+    def estimate(self, estimator: FlowEstimator) -> Flow:
+        """Return the flow, which points forward in time."""
+        if not self.step:
+            return np.zeros((*self.frame.size[::-1], 2), np.float32)
+        flow = estimator(self.frame, self.other)
+        return flow if self.step > 0 else -flow
+
+
 def select_key_frames(
     frames: Iterable[Frame],
     estimator: FlowEstimator,
@@ -76,6 +91,14 @@ def select_key_frames(
         key_interval: Largest distance between key frames; 1 makes all frames key frames, above 12 it counts as 12.
         is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
+    selected = select_key_pairs(frames, estimator, max_step, both=both, key_interval=key_interval, is_sparse=is_sparse)
+    return map(itemgetter(0), selected)
+
+
+def select_key_pairs(
+    frames: Iterable[Frame], estimator: FlowEstimator, max_step: int, *, both: bool, key_interval: int, is_sparse: bool
+) -> Iterator[tuple[FrameMotion, tuple[FramePair, ...]]]:
+    """Yield what `select_key_frames` does, with the frames of each flow, so that a better one can be estimated."""
     max_motion = 2 * MAX_MOTION if is_sparse else MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
         yield from _process_shot((item[1:] for item in shot), estimator, max_step, both, key_interval, max_motion)
@@ -96,39 +119,38 @@ def _process_shot(
     both: bool,
     key_interval: int,
     max_motion: float,
-) -> Iterator[FrameMotion]:
+) -> Iterator[tuple[FrameMotion, tuple[FramePair, ...]]]:
     """Yield the frames of one shot, given with their position in the video."""
     key_interval, max_step = min(key_interval, MAX_KEY_DISTANCE), min(max_step, MAX_STEP)
     past: deque[Frame] = deque(maxlen=max_step)  # newest first
     upcoming = deque(islice(frames, max_step + 1))  # the current frame, then later ones
     step, next_key = 1, 0
 
-    def estimate(frame: Frame) -> FrameMotion:
+    def estimate(frame: Frame) -> tuple[FrameMotion, tuple[FramePair, ...]]:
         forward_step, backward_step = min(step, len(upcoming) - 1), min(step, len(past))
-        estimated: list[tuple[Flow, int]] = []
+        pairs = []
         if forward_step and (both or forward_step >= backward_step):
-            estimated.append((estimator(frame, upcoming[forward_step][1]), forward_step))
-        if backward_step and (both or not estimated):
-            estimated.append((-estimator(frame, past[backward_step - 1]), backward_step))
-        if not estimated:
-            estimated.append((np.zeros((*frame.size[::-1], 2), np.float32), 0))
+            pairs.append(FramePair(frame, upcoming[forward_step][1], forward_step))
+        if backward_step and (both or not pairs):
+            pairs.append(FramePair(frame, past[backward_step - 1], -backward_step))
+        estimated = [(pair, pair.estimate(estimator), abs(pair.step)) for pair in pairs or [FramePair(frame, frame, 0)]]
         if both and len(estimated) == 1:
             estimated *= 2
-        flows, steps = zip(*estimated, strict=True)
-        return FrameMotion(frame, flows, steps, starts_shot=not past)
+        used, flows, steps = zip(*estimated, strict=True)
+        return FrameMotion(frame, flows, steps, starts_shot=not past), used
 
     while upcoming:
         position, frame = upcoming[0]
         if position < next_key and len(upcoming) > 1:
-            yield FrameMotion(frame, (), (), starts_shot=False)
+            yield FrameMotion(frame, (), (), starts_shot=False), ()
         else:
             is_anchor = position % ANCHOR_INTERVAL == 0 and bool(past)
             step = 1 if is_anchor else step
-            key = estimate(frame)
+            key, pairs = estimate(frame)
             while is_anchor and step < max_step and is_slow(key.flows[0]):  # the step is found again, not inherited
                 step = min(2 * step, max_step)
-                key = estimate(frame)
-            yield key
+                key, pairs = estimate(frame)
+            yield key, pairs
             motion = _measure_motion(key.flows[0])
             if motion < _SLOW:
                 step = min(2 * step, max_step)

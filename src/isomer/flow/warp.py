@@ -35,7 +35,8 @@ def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -
     if flow.shape[:2] == shape:
         return np.asarray(flow[window] + pixels, np.float32)
     scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
-    sources = resize_part(np.asarray(cv2.transform(flow, scale), np.float32), shape, window)
+    part, size = _cut_out(flow, shape, window)
+    sources = resize_map(np.asarray(cv2.transform(part, scale), np.float32), *size)
     sources += pixels
     return sources
 
@@ -72,13 +73,21 @@ def resize_map(values: NDArray[np.float32], height: int, width: int) -> NDArray[
 
 def resize_part(values: NDArray[np.float32], shape: tuple[int, ...], window: Window) -> NDArray[np.float32]:
     """Return a window of smooth values as it would be if they were resized; it may be off by half of their pixels."""
+    part, size = _cut_out(values, shape, window)
+    return resize_map(part, *size)
+
+
+def _cut_out(
+    values: NDArray[np.float32], shape: tuple[int, ...], window: Window
+) -> tuple[NDArray[np.float32], list[int]]:
+    """Return the values that lie in the window of a map of another shape, and the window's height and width."""
     parts, sizes = [], []
     for axis, length, own_length in zip(window, shape, values.shape, strict=False):
         start, stop, _ = axis.indices(length)
         first = min(round(start * own_length / length), own_length - 1)
         parts.append(slice(first, max(round(stop * own_length / length), first + 1)))
         sizes.append(stop - start)
-    return resize_map(values[tuple(parts)], *sizes)
+    return values[tuple(parts)], sizes
 
 
 @lru_cache(maxsize=8)

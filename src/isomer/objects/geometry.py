@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask
+from isomer.masks import Mask, find_window
 
 Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame."""
@@ -16,6 +16,7 @@ Box = tuple[float, float, float, float]
 """x, y, width and height, as fractions of the frame."""
 
 _FRINGE = 0.05  # width of the fringe around a mask, as a fraction of the square root of its area
+_TOUCH = 4  # distance in pixels up to which two masks border on each other
 
 
 def cell_at(point: Point, shape: tuple[int, ...]) -> tuple[int, int]:
@@ -83,14 +84,17 @@ def subtract(mask: Mask, other: Mask) -> Mask:
     if not (rest.any() and (mask & other).any()):
         return rest
     width = measure_fringe(other)
-    core = rest & (distance_to(other) > width)
-    return np.asarray(rest & (distance_to(core) <= width + 1) if core.any() else core, bool)
+    near = find_window(rest, 2 * int(width))  # for speed
+    core = rest[near] & (distance_to(other[near]) > width)
+    rest[near] &= distance_to(core) <= width + 1
+    return rest
 
 
 def contact(mask: Mask, other: Mask) -> float:
     """Return the fraction of a mask's outline that borders on another mask."""
-    outline = mask & (distance_to(~mask) < 2)
-    return coverage(distance_to(other) <= 4, outline) if other.any() else 0.0
+    near = find_window(mask, 2 * _TOUCH)  # for speed
+    outline = mask[near] & (distance_to(~mask[near]) < 2)
+    return coverage(distance_to(other[near]) <= _TOUCH, outline)
 
 
 def spread_points(mask: Mask, count: int, weights: NDArray[np.float32] | float = 1.0) -> list[Point]:
@@ -110,7 +114,7 @@ def spread_points(mask: Mask, count: int, weights: NDArray[np.float32] | float =
 
 def measure_thickness(mask: Mask) -> float:
     """Return the diameter of the largest disk in a mask, as a fraction of the frame's diagonal."""
-    return float(2 * depth_in(mask).max() / np.hypot(*mask.shape))
+    return float(2 * depth_in(mask[find_window(mask)]).max(initial=0) / np.hypot(*mask.shape))
 
 
 def remove_thin(mask: Mask, thickness: float) -> Mask:

@@ -30,7 +30,7 @@ from isomer.stream.key_intervals import KeyFrame, group_by_key_frame
 from isomer.stream.live_frames import Request, follow_live
 from isomer.stream.main_object import keep_main_object
 from isomer.stream.map_memory import MapMemory
-from isomer.stream.network_input import PreparedFrame
+from isomer.stream.network_input import CandidateFrame
 from isomer.stream.parking import FrameParking
 from isomer.stream.smoothing import smooth
 from isomer.stream.still_frames import settle_maps
@@ -107,14 +107,14 @@ class _VideoState(Stages):
         networks, preset, task = self._networks, self._preset, self._task
         assert networks.sam
 
-        def propose(prepared: PreparedFrame, earlier: Frame) -> Probability:
+        def propose(candidate: CandidateFrame) -> Probability:
             if not task.search.has_votes:
                 return np.zeros((1, 1), np.float32)
-            inputs = prepared.network_input or networks.inputs.create_input(prepared.frame, earlier)
+            inputs = candidate.create_input()
             return self._memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
 
         intervals = track_frames(
-            self.prefetch(timed_items("cuts", networks.inputs.prepare(frames))),
+            self.prefetch(timed_items("cuts", networks.inputs.list_candidates(frames))),
             propose,
             networks.sam,
             preset,

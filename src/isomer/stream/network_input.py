@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from threading import Lock
 from typing import NamedTuple
@@ -10,7 +10,8 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow import Flow, FlowEstimator, flow_to_image, select_key_frames
+from isomer.flow import DISFlow, Flow, FlowEstimator, flow_to_image
+from isomer.flow.key_frames import FramePair, select_key_pairs
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
 from isomer.options import QualityPreset
@@ -40,6 +41,22 @@ class PreparedFrame(NamedTuple):
     network_input: NetworkInput | None
 
 
+class CandidateFrame(NamedTuple):
+    """A frame on which the network may have to run.
+
+    Attributes:
+        frame: The frame.
+        is_key: Whether it is a key frame.
+        starts_shot: Whether it is the first frame of a shot.
+        create_input: Returns the input of the network.
+    """
+
+    frame: Frame
+    is_key: bool
+    starts_shot: bool
+    create_input: Callable[[], NetworkInput]
+
+
 class InputBuilder:
     """Selects the key frames of videos and creates their network inputs.
 
@@ -53,8 +70,8 @@ class InputBuilder:
     def __init__(self, estimator: FlowEstimator, preset: QualityPreset, stride: int, max_step: int) -> None:
         self._estimator, self._lock = estimator, Lock()
         self._size, self._stride, self._views = preset.size, stride, preset.views
-        self._select_key_frames = partial(
-            select_key_frames,
+        self._select_key_pairs = partial(
+            select_key_pairs,
             max_step=max_step,
             both=preset.views > 1,
             key_interval=preset.key_interval,
@@ -63,10 +80,21 @@ class InputBuilder:
 
     def prepare(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
         """Yield all frames of a video, key frames with their network input."""
-        for motion in self._select_key_frames(frames, self._estimate):
+        for motion, _ in self._select_key_pairs(frames, self._estimate):
             is_key = bool(motion.flows)
             network_input = self._create_input(motion.frame, motion.flows) if is_key else None
             yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)
+
+    def list_candidates(self, frames: Iterable[Frame]) -> Iterator[CandidateFrame]:
+        """Yield all frames of a video for the tracker. Few of them get a vote, so a rough flow selects key frames."""
+        rough, earlier = timed("flow")(DISFlow(refinements=0, stride=6).__call__), None
+        for (frame, _, _, starts_shot), pairs in self._select_key_pairs(frames, rough):
+            if pairs:
+                create_input = partial(self._create_from_pairs, pairs)
+            else:
+                create_input = partial(self.create_input, frame, earlier or frame)
+            yield CandidateFrame(frame, bool(pairs), starts_shot, create_input)
+            earlier = frame
 
     def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
         """Return the network input of a frame that has no later one yet; `earlier` may be the frame itself."""
@@ -81,6 +109,9 @@ class InputBuilder:
     def _estimate(self, source: Frame, target: Frame) -> Flow:
         with self._lock:
             return self._estimator(source, target)
+
+    def _create_from_pairs(self, pairs: tuple[FramePair, ...]) -> NetworkInput:
+        return self._create_input(pairs[0].frame, tuple(pair.estimate(self._estimate) for pair in pairs))
 
     @timed("resize")
     def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:

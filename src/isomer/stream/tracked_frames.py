@@ -31,7 +31,7 @@ from isomer.objects.tracking.votes import Propose
 from isomer.options import QualityPreset
 from isomer.stream.faint_objects import add_all_traces, add_faint_objects
 from isomer.stream.main_object import keep_main_object
-from isomer.stream.network_input import PreparedFrame
+from isomer.stream.network_input import CandidateFrame
 from isomer.stream.tracked_intervals import Interval, Owner
 
 RESTART_INTERVAL = 75 * ANCHOR_INTERVAL
@@ -41,8 +41,8 @@ MAX_DELAY = TRACKING.look_ahead + TRACKING.calm_distance + MAX_KEY_DISTANCE
 
 
 def track_frames(
-    frames: Iterable[PreparedFrame],
-    propose: Callable[[PreparedFrame, Frame], Probability],
+    frames: Iterable[CandidateFrame],
+    propose: Callable[[CandidateFrame], Probability],
     sam: Sam2,
     preset: QualityPreset,
     *,
@@ -54,7 +54,7 @@ def track_frames(
 
     Args:
         frames: Frames of the video; the tracker selects among their key frames.
-        propose: Estimates the objects of a frame, given the frame before or the same one.
+        propose: Estimates the objects of a frame.
         sam: The network that draws them.
         preset: Size of its close-ups, density of its key frames, smoothing and memories.
         has_objects: Whether to track bystanders too, and to set `FrameMaps.owners`.
@@ -72,12 +72,12 @@ def track_frames(
         is_generous=search.is_generous,
     )
     key_interval = min(preset.key_interval, CALM_DISTANCE) if search.is_generous else preset.key_interval
-    tracking, earlier, budgets = None, None, list[Budget]()
-    for position, prepared in enumerate(frames, first_position):
-        frame, is_key, starts_shot, _ = prepared
+    tracking, budgets = None, list[Budget]()
+    for position, candidate in enumerate(frames, first_position):
+        frame, is_key, starts_shot, _ = candidate
         # The network takes most of a blank frame for an object, and what follows a fade may be another scene.
         is_empty = is_blank(frame.decoded)
-        propose_here = cache(partial(propose, prepared, earlier if tracking and earlier and not starts_shot else frame))
+        propose_here = cache(partial(propose, candidate))
         if tracking and (starts_shot or is_empty):
             yield from tracking.finish()
             tracking = None
@@ -95,7 +95,6 @@ def track_frames(
                 create_tracker, budgets, key_interval, preset, identities, starts_shot, search, position
             )
             yield from tracking.add(frame, propose_here, is_key)
-        earlier = frame
     if tracking:
         yield from tracking.finish()
 
@@ -202,11 +201,15 @@ class _ShotTracking:
     def _add_key(self) -> None:
         position, propose = self._last
         main, *bystanders = self._groups
-        main.votes.add_key(position, propose)
+        is_far = bool(self._keys) and position - self._keys[-1] > TRACKING.calm_distance
+        is_calm = is_far and not self._shows_something_new(position)
+
+        def propose_all() -> Probability:
+            return self._add_bystanders(propose()) if self._has_faint_bystanders else propose()
+
+        main.votes.add_key(position, propose, is_calm)
         for group in bystanders:
-            group.votes.add_key(
-                position, lambda: self._add_bystanders(propose()) if self._has_faint_bystanders else propose()
-            )
+            group.votes.add_key(position, propose_all, is_calm)
 
     def _update(self, is_end: bool) -> None:
         """Track the objects into the new key frames; choose again when half of the frames that wait are new."""

@@ -32,14 +32,17 @@ class Votes:
         self._frames = frames
         self._proposers: dict[int, Propose] = {}
         self._maps: dict[int, Probability] = {}
+        self._needless: set[int] = set()  # key frames whose vote would likely repeat the last one
 
     def __getitem__(self, position: int) -> Probability:
         """Return the map of a key frame at the frames' `map_shape`; the proposer runs if it has not yet."""
         self._vote(position)
         return self._maps[position]
 
-    def add_key(self, position: int, propose: Propose) -> None:
-        """Add a key frame after the others."""
+    def add_key(self, position: int, propose: Propose, is_calm: bool = False) -> None:
+        """Add a key frame after the others. In a calm one, nothing has changed beside the objects since the last."""
+        if is_calm and self.keys[-1] not in self._needless:
+            self._needless.add(position)
         self.keys.append(position)
         self._proposers[position] = propose
 
@@ -47,6 +50,7 @@ class Votes:
         """Remove the earlier key frames."""
         while self.keys[0] < position:
             del self._proposers[self.keys[0]]
+            self._needless.discard(self.keys[0])
             self._maps.pop(self.keys.pop(0), None)
 
     @property
@@ -54,11 +58,13 @@ class Votes:
         """Positions of the key frames with a vote, in order."""
         return sorted(self._maps)
 
-    def collect(self, interval: int) -> None:
+    def collect(self, interval: int, *, skips_calm: bool = False) -> None:
         """Let the proposer vote on the key frames that are so many frames from all votes; fewer in a short shot."""
         span = self.keys[-1] - self.keys[0]
         distance = interval if span >= TRACKING.look_ahead else min(interval, span / (_MIN_VOTES - 1))
         for position in self.keys:
+            if skips_calm and position in self._needless:
+                continue
             later = (other - position >= distance / 2 for other in self._maps if other > position)
             if all(position - other >= distance for other in self._maps if other <= position) and all(later):
                 self._vote(position)
