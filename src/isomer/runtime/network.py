@@ -112,9 +112,9 @@ def _note_missing_device(device: str) -> None:
 
 
 def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams: int) -> NetworkFunction:
-    from isomer.runtime.openvino_faults import avoid_joined_conversions, remove_endless_limits
     from isomer.runtime.integer_matrices import adapt_to_processor
     from isomer.runtime.openvino_core import compile_model, core, ov, to_float
+    from isomer.runtime.openvino_faults import avoid_joined_conversions, remove_endless_limits
 
     settings: dict[str, object] = {}
     if not way.device.startswith("npu"):  # which has one number format

@@ -176,12 +176,11 @@ class _ShotTracking:
     def _is_due(self, position: int) -> bool:
         """Whether one of the stream's key frames becomes one of the tracker."""
         main, distance = self._groups[0], position - self._keys[-1]
-        # Whatever the first choice gets wrong lasts, so it has all the key frames that motion asks for.
-        if self._chosen is None or self._pace.is_dense:
+        if self._pace.is_dense:
             return distance >= self._dense_distance or self._budgets[0].spend(main, self._pace.motion_urgency)
         if distance < self._key_distance:
             return False
-        if main.is_searching or len(self._keys) < 2 or distance > self._calm_distance:
+        if self._chosen is None or main.is_searching or len(self._keys) < 2 or distance > self._calm_distance:
             return True
         # Where the flow has carried the masks well, it likely will again; if not, the interval is divided later.
         before, last = self._keys[-2:]
