@@ -38,13 +38,14 @@ from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
-from isomer.stream.edge_memory import EdgeMemory, Tile
+from isomer.stream.edge_memory import CarriedTiles, EdgeMemory, Tile
 from isomer.system.timing import timed
 
 _GRID = 384  # the first grid has about this many cells squared; a coarser one loses the limbs of small objects
 _MARGIN = 8  # cells between the outline and the border of its tile, at least
 # Tiles per network call. Each size is compiled on its own; a tile takes a fifth less time in the largest.
 _BATCH_SIZES = (8, 2)
+_RUN_INTERVAL = 3  # frames from one run of the network to the next, on the settled tiles of a tracked object
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
@@ -165,7 +166,9 @@ class EdgeRefiner:
         for tile in at_rest:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
         stale = list(_place_tiles(outline))
-        computed = list(self._compute_tiles(inputs, memory.carry(inputs, stale) if is_first else None, stale))
+        carried = memory.carry(inputs, stale) if is_first and stale else None
+        may_skip = self._is_tracked and self._edges != "matte" and memory.age % _RUN_INTERVAL > 0
+        computed = list(self._compute_tiles(inputs, stale, carried, may_skip)) if stale else []
         memory.tiles[cell] = at_rest + computed
         windows = [tile.window for tile in memory.tiles[cell]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
@@ -180,19 +183,27 @@ class EdgeRefiner:
                 wisps = np.divmod(np.flatnonzero(is_wisp), is_wisp.shape[1])  # as an index, a mask is far slower
                 alpha[box][wisps] = slope[box][wisps] = 0
         if is_first:
-            memory.keep(inputs, alpha)
+            memory.keep(inputs, alpha, slope)
         if self._is_tracked and self._edges != "matte" and windows:
             _keep_thin_parts(alpha[box], padded[box])
         return _Grid(cell, alpha[inner], slope[inner], is_far[inner])
 
-    def _compute_tiles(self, inputs: Image, last: Image | None, windows: list[Window]) -> Iterator[Tile]:
-        while windows:
-            size = next((size for size in _BATCH_SIZES if size <= len(windows) + 1), _BATCH_SIZES[-1])
-            some, windows, batch = windows[:size], windows[size:], _create_batch(size)
-            batch["tiles"][: len(some)] = [inputs[window] for window in some]
-            if last is not None:
-                batch["last"][: len(some)], last = last[:size], last[size:]
-            yield from map(Tile, some, batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
+    def _compute_tiles(
+        self, inputs: Image, windows: list[Window], carried: CarriedTiles | None, may_skip: bool
+    ) -> Iterator[Tile]:
+        """Run the network on tiles; if it may skip some, then on those that are not settled."""
+        tiles, waiting = np.stack([inputs[window] for window in windows]), np.arange(len(windows))
+        if carried and may_skip:
+            is_settled = carried.find_settled(tiles[..., 3])
+            yield from (Tile(windows[n], tiles[n], carried.estimate_outputs(n)) for n in waiting[is_settled])
+            waiting = waiting[~is_settled]
+        while len(waiting):
+            size = next((size for size in _BATCH_SIZES if size <= len(waiting) + 1), _BATCH_SIZES[-1])
+            some, waiting, batch = waiting[:size], waiting[size:], _create_batch(size)
+            batch["tiles"][: len(some)] = tiles[some]
+            if carried:
+                batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
+            yield from map(Tile, [windows[n] for n in some], batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
 
 
 def get_memory_length(is_tracked: bool) -> int:
