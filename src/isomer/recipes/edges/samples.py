@@ -11,7 +11,6 @@ from isomer.flow.warp import warp_backward
 from isomer.networks.edges import TILE, compute_trust
 from isomer.recipes.edges.hair import Values
 from isomer.synthetic.scene import Image
-from isomer.training.augmentation import compress_jpeg
 from isomer.training.simulated_motion import smooth_noise
 
 
@@ -23,18 +22,16 @@ class MapErrors(NamedTuple):
         reach: Largest usual distance in cells between a simulated outline and the true one.
         spotted: Fraction of the simulated maps with a hole or a speck.
         keeps_sides: Whether a map that is unsure of a region still has it on the right side of 0.5.
-        degraded: Fraction of the samples that are as blurred and compressed as a small video, whose cells are pixels.
     """
 
     real: float
     reach: float
     spotted: float
     keeps_sides: bool
-    degraded: float = 0
 
 
 STREAM_ERRORS = MapErrors(0.5, 5, 0.15, keeps_sides=False)
-TRACKER_ERRORS = MapErrors(0.7, 3, 0.02, keeps_sides=True, degraded=0.4)
+TRACKER_ERRORS = MapErrors(0.7, 3, 0.02, keeps_sides=True)
 """The tracker knows the object better than a tile can, and parts would come and go if tiles overruled it."""
 
 _LASTING = 0.7  # fraction of the simulated errors that the frame before has too
@@ -84,9 +81,6 @@ def _draw_tile(
         large[..., :3] = _add_print(rng, large, scene[tuple(rng.integers(len(scene), size=2))][:3])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
-    if rng.random() < kind.degraded:
-        tile[..., :3] = _degrade(rng, tile[..., :3])
-        large[..., :3] = cv2.resize(tile[..., :3], large.shape[:2])
     thin = cv2.resize(np.ascontiguousarray(crop[..., 5:]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
     rng = np.random.default_rng(errors)
     if is_real and streamed.max() > 127:
@@ -111,12 +105,6 @@ def _add_print(rng: np.random.Generator, layer: Image, color: Image) -> Image:
     spots = spots * cv2.blur(cv2.erode((layer[..., 3] > 250).astype(np.float32), np.ones((7, 7))), (5, 5))
     change = color * np.exp(rng.normal(0, 0.3, 3)) - cv2.blur(layer[..., :3], (9, 9))
     return np.asarray((layer[..., :3] + spots[..., None] * change).clip(0, 255), np.uint8)
-
-
-def _degrade(rng: np.random.Generator, colors: Image) -> Image:
-    """Return an image with the soft edges of a small video, which are not hair."""
-    blurred = cv2.GaussianBlur(np.ascontiguousarray(colors), (0, 0), rng.uniform(0.3, 1))
-    return compress_jpeg(np.asarray(blurred, np.uint8), int(rng.integers(35, 90)))
 
 
 def _draw_recoloring(rng: np.random.Generator) -> Values:

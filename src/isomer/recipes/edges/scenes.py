@@ -26,7 +26,8 @@ _Item = TypeVar("_Item")
 SIDE = 384
 """Side of a scene in pixels."""
 
-_CUT_OUT = 0.2  # fraction of the composed scenes whose object is from a photograph; the rest are drawn
+_PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, with their light and shadows
+_CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
 _LEAFY = 0.17  # fraction with sharp gaps between opaque parts, so that not all that is busy counts as hair
 _HAIRY = 0.65  # fraction of the others with hair
 _ROPED = 0.2  # fraction with ropes on the object; as many have lines behind it, such as the joints of a floor
@@ -45,17 +46,9 @@ class SceneMaker:
         objects: RGB photographs, each with the mask of its object.
         textures: RGB photographs for surfaces and backgrounds.
         map_scene: Gives a scene its maps.
-        photographed: Fraction of the scenes that are photographs as they are, with their light and shadows.
     """
 
-    def __init__(
-        self,
-        objects: Sequence[tuple[Image, Image]],
-        textures: Sequence[Image],
-        map_scene: MapScene,
-        photographed: float = 0.1,
-    ) -> None:
-        self._photographed = photographed
+    def __init__(self, objects: Sequence[tuple[Image, Image]], textures: Sequence[Image], map_scene: MapScene) -> None:
         self._objects, self._textures, self._map_scene = objects, textures, map_scene
 
     def __call__(self, rng: np.random.Generator) -> Image:
@@ -64,7 +57,7 @@ class SceneMaker:
         It has RGB, alpha, the map or 0, ropes, and the lines behind; then the same of the frame before,
         carried along the estimated flow.
         """
-        if is_photographed := rng.random() < self._photographed:
+        if is_photographed := rng.random() < _PHOTOGRAPHED:
             colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
             front, background = colors * alpha[..., None], colors
         else:

@@ -2,8 +2,7 @@
 
     python -m isomer.recipes.edges.train edges.safetensors --images FOLDER ... --textures FILE ...
 
-Folders of images have `images` and `masks`; textures are images or videos. `--photographs` are folders of images
-that SAM 2 outlines. A run that was stopped goes on from
+Folders of images have `images` and `masks`; textures are images or videos. A run that was stopped goes on from
 `edges.state` and the scenes in `edges.scenes`, also with more steps. At the end `edges.onnx`, the file for the package,
 is written beside the weights. It needs the extras `train` and `export`.
 """
@@ -27,7 +26,7 @@ from isomer.media.images.yuv import LUMA
 from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
-from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker, outline_photograph
+from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
 from isomer.recipes.edges.samples import STREAM_ERRORS, TRACKER_ERRORS, MapErrors, draw_sample, find_outline
 from isomer.recipes.edges.scenes import SceneMaker
 from isomer.recipes.progress import TrainingProgress
@@ -43,15 +42,10 @@ _RATE = 2.5e-3
 _TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
 _ROPE_WEIGHT = 8  # of a rope's pixels, beside that of all: they are so few that erasing them would cost nothing
 _HOLE_WEIGHT = 3  # of alpha that is missing well inside an object, where people see it at once
-# Away from outlines, alpha has to be this far beyond 0 or 1 before it is clipped. Otherwise a real video, which is a
-# little unlike the scenes, leaves a faint haze.
-_CLEARANCE, _CLEARANCE_WEIGHT = 0.1, 1.0
-_PHOTOGRAPHED = 0.3  # fraction of the scenes that are photographs as they are, if SAM 2 outlines some
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
 _FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 200, 16, 3000  # new scenes join during the training; each takes 2 MB
 _POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
 _TEXTURE_INTERVAL = 8  # frames between the textures of a video
-_OUTLINED = 500  # photographs at most; the others are textures
 _SAVE_EVERY = 500  # steps
 
 
@@ -100,11 +94,8 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path, rate
         outputs = network(torch.cat([tiles, fine]), last)
         alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
         errors = compute_errors(alpha, truth)
-        inside, outside = _find_inside(targets[..., 3] >= 250), _find_inside(targets[..., 3] <= 5)
-        emphasis = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * inside
+        emphasis = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
         errors = errors + ((truth - alpha).relu() * emphasis).mean((1, 2, 3))
-        haze = (1 + _CLEARANCE - alpha).relu() * inside + (alpha + _CLEARANCE).relu() * outside
-        errors = errors + _CLEARANCE_WEIGHT * haze.mean((1, 2, 3))
         errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_truth)])
         loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
@@ -129,10 +120,10 @@ def _recall(network: EdgeNetwork, tiles: Tensor) -> Tensor:
     return (255 * torch.lerp(alpha, blurred, 0.5 * torch.rand(len(alpha), 1, 1, 1))[:, 0]).round().byte()
 
 
-def _find_inside(masks: Tensor) -> Tensor:
-    """Return 1 where all pixels within about two cells are in masks, [B, 1, 2 TILE, 2 TILE]."""
-    is_outside = F.max_pool2d((~masks[:, None]).float(), 4)
-    return F.interpolate(1 - F.max_pool2d(is_outside, 3, 1, 1), scale_factor=4)
+def _find_inside(targets: Tensor) -> Tensor:
+    """Return 1 where all pixels within about two cells are opaque, [B, 1, 2 TILE, 2 TILE]."""
+    is_clear = F.max_pool2d((targets[:, None, ..., 3] < 250).float(), 4)
+    return F.interpolate(1 - F.max_pool2d(is_clear, 3, 1, 1), scale_factor=4)
 
 
 def enlarge(outputs: Tensor, targets: Tensor) -> Tensor:
@@ -179,7 +170,6 @@ def main() -> None:
     parser = create_parser(__doc__, steps=40_000, has_videos=False)
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
     parser.add_argument("--textures", type=Path, nargs="*", default=[], help="images and videos for the backgrounds")
-    parser.add_argument("--photographs", type=Path, nargs="*", default=[], help="folders of images without masks")
     parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/edges.safetensors")
     parser.add_argument(
         "--tracker", action="store_true", help="train for the maps of the tracker, not of the main network"
@@ -188,9 +178,6 @@ def main() -> None:
     arguments = parser.parse_args()
     objects = [(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
     textures = [texture for path in arguments.textures for texture in _read_textures(path)]
-    photographs = [read_image(path) for folder in arguments.photographs for path in sorted(folder.iterdir())]
-    outlined = ((image, outline_photograph(image)) for image in photographs[:: len(photographs) // _OUTLINED + 1])
-    objects += [(image, mask) for image, mask in outlined if mask is not None]
     keep_freed_memory()
     torch.manual_seed(0)
     torch.set_flush_denormal(True)  # softmax yields such numbers, and processors are slow with them
@@ -198,8 +185,7 @@ def main() -> None:
     if arguments.init:
         network.load_state_dict(load_file(arguments.init), strict=False)  # new residual blocks change nothing
     map_scene, errors = (map_by_tracker, TRACKER_ERRORS) if arguments.tracker else (map_by_stream, STREAM_ERRORS)
-    maker = SceneMaker(objects, textures + photographs, map_scene, _PHOTOGRAPHED if photographs else 0.1)
-    pool = ScenePool(maker, arguments.weights.with_suffix(".scenes"), errors)
+    pool = ScenePool(SceneMaker(objects, textures, map_scene), arguments.weights.with_suffix(".scenes"), errors)
     trained = train(network, pool, arguments.steps, arguments.weights, arguments.rate)
     export_edges(trained, arguments.weights.with_suffix(".onnx"))
 
