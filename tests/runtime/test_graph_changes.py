@@ -45,8 +45,8 @@ def test_only_limits_that_limit_nothing_are_removed():
 
 def test_the_conversions_that_fail_on_arm_are_replaced_by_the_same_values():
     pytest.importorskip("openvino")
-    from isomer.runtime.openvino_faults import avoid_joined_conversions
     from isomer.runtime.openvino_core import core, ov
+    from isomer.runtime.openvino_faults import avoid_joined_conversions
 
     ops, values = ov.opset13, np.array([-1, 0, 3])
     numbers = ops.parameter([3], np.int64)
