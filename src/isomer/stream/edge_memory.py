@@ -23,8 +23,10 @@ from isomer.stream import map_memory
 _CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
 _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which the last alpha is not trusted
 _SLOPE_STEPS = 64  # levels of a kept slope per `SLOPE_UNIT`; 128 stands for 0
-_MIN_TRUST, _MAX_LOST = 100, 0.15  # the flow has lost a tile if this fraction of its outline has less trust than that
+_MIN_TRUST, _MAX_LOST = 100, 0.1  # the flow has lost a tile if this fraction of its outline has less trust than that
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
+_AROUND_PATCH = np.ones((9, 9), np.uint8)
+_PATCH_INERTIA = 0.6  # weight of the last alpha in such a patch, where the picture is the same
 _INNER = np.s_[:, 6:-6, 6:-6]  # of tiles; their borders have little weight
 _RGB_TO_ALPHA = np.array([*LUMA, 0], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
 
@@ -65,9 +67,17 @@ class CarriedTiles(NamedTuple):
         old, new = (values.reshape(-1, TILE) for values in (self.alpha, maps))
         outlines = (find_outline(old > 127) | find_outline(new > 127)).reshape(maps.shape)[_INNER]
         lost = outlines & (self.trust[_INNER] < _MIN_TRUST)
-        is_unsure = (np.maximum(old, new) > _SURE) & (np.minimum(old, new) < 256 - _SURE)
-        has_patch = cv2.erode(is_unsure.view(np.uint8), _PATCH).reshape(maps.shape)[_INNER].any((1, 2))
+        has_patch = _find_patches(old, new).reshape(maps.shape)[_INNER].any((1, 2))
         return np.asarray((lost.sum((1, 2)) < _MAX_LOST * outlines.sum((1, 2))) & ~has_patch)
+
+    def slow_patches(self, indices: NDArray[np.intp], alpha: NDArray[np.float32]) -> NDArray[np.float32]:
+        """Return the network's alpha of some tiles, held back in doubtful patches: these would pop in and out."""
+        old, new, trust = (values.reshape(-1, TILE) for values in (self.alpha[indices], alpha, self.trust[indices]))
+        levels = _to_levels(new)
+        if not (cores := _find_patches(old, levels)).any():
+            return alpha
+        weight = cv2.blur(cv2.dilate(cores, _AROUND_PATCH) * trust, (3, 3)) * np.float32(_PATCH_INERTIA / 255**2)
+        return np.asarray(alpha + (weight * np.subtract(old, levels, dtype=np.int16)).reshape(alpha.shape), np.float32)
 
     def estimate_outputs(self, index: int) -> NDArray[np.float32]:
         """Return `Tile.outputs` without the network. In soft cells, the slope mends what the flow has missed."""
@@ -95,7 +105,7 @@ class EdgeMemory:
 
     def keep(self, inputs: Image, alpha: NDArray[np.float32], slope: NDArray[np.float32]) -> None:
         """Keep a grid's RGB and map, [h, w, 4], its alpha before clipping, and its slope."""
-        levels = cv2.addWeighted(alpha, 255, alpha, 0, 0, dtype=cv2.CV_8U)
+        levels = _to_levels(alpha)
         steps = cv2.addWeighted(slope, _SLOPE_STEPS, slope, 0, 128, dtype=cv2.CV_8U)
         self._last = np.asarray(cv2.merge([_to_gray(inputs), cv2.extractChannel(inputs, 3), levels, steps]), np.uint8)
         self.age += 1
@@ -115,6 +125,16 @@ class EdgeMemory:
         gray = _to_gray(tiles)
         planes = alpha, compute_trust(gray, old_gray) * is_same, slope, np.subtract(gray, old_gray, dtype=np.int16)
         return CarriedTiles(*(plane.reshape(-1, TILE, TILE) for plane in planes))
+
+
+def _find_patches(old: Image, new: Image) -> Image:
+    """Return 1 in the middle of the patches in which two alphas or maps, times 255, are unsure or disagree."""
+    is_unsure = (np.maximum(old, new) > _SURE) & (np.minimum(old, new) < 256 - _SURE)
+    return np.asarray(cv2.erode(is_unsure.view(np.uint8), _PATCH), np.uint8)
+
+
+def _to_levels(alpha: NDArray[np.float32]) -> Image:
+    return np.asarray(cv2.addWeighted(alpha, 255, alpha, 0, 0, dtype=cv2.CV_8U), np.uint8)
 
 
 def _to_gray(inputs: Image) -> Image:

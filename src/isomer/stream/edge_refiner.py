@@ -203,7 +203,10 @@ class EdgeRefiner:
             batch["tiles"][: len(some)] = tiles[some]
             if carried:
                 batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
-            yield from map(Tile, [windows[n] for n in some], batch["tiles"], self._network(batch)[0] * TILE_WEIGHTS)
+            outputs = self._network(batch)[0][: len(some)]
+            if carried and self._is_tracked:
+                outputs[:, 0] = carried.slow_patches(some, outputs[:, 0])
+            yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS)
 
 
 def get_memory_length(is_tracked: bool) -> int:
