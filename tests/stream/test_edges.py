@@ -15,6 +15,7 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import RGBImage
 from isomer.networks.edges import TILE
 from isomer.recipes.edges.train import enlarge
+from isomer.stream.edge_memory import CarriedTiles
 from isomer.stream.edge_refiner import EdgeRefiner, _enlarge, _Grid, _place_tiles
 
 EACH_KIND = pytest.mark.parametrize("edges", ["refined", "matte"])
@@ -272,3 +273,29 @@ def test_a_thin_part_that_the_tracker_is_sure_of_stays_although_the_picture_does
     image[40:200, 40:140] = 220
     mask = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0.0, "0"), values).mask()
     assert mask[118:121, 160:280].all()
+
+
+def test_the_flow_stands_in_for_the_network_on_a_clear_tracked_outline() -> None:
+    image, disc = draw_disc(200, 320)
+    refiner, calls = EdgeRefiner("refined", is_tracked=True), []
+    network = refiner._network
+    refiner._network = lambda inputs: calls.append(len(inputs["tiles"])) or network(inputs)
+    errors, runs = [], []
+    for refine_frame in refiner, refiner.start_video():
+        calls.clear()
+        moved = ((np.roll(image, 3 * n, 1), np.roll(disc, 3 * n, 1)) for n in range(12))
+        alphas = ((refine_frame(Frame(0, rgb, 0, ""), coarsen(truth)).alpha_values(), truth) for rgb, truth in moved)
+        errors.append(sum(np.abs(alpha / 255 - truth).sum() for alpha, truth in alphas))
+        runs.append(sum(calls))
+    assert runs[1] < 0.7 * runs[0]
+    assert (errors[1] - errors[0]) / (12 * 2 * np.pi * (200 // 3)) < 0.1  # pixels; without the flow it would be 2
+
+
+@pytest.mark.parametrize(("trust", "expected"), [(255, 0.4 * 0.7 + 0.6 * 0.4), (0, 0.7)])
+def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expected: float) -> None:
+    old, new = np.zeros((1, TILE, TILE), np.uint8), np.zeros((1, TILE, TILE), np.float32)
+    for part in np.s_[0, 10:30, 10:30], np.s_[0, :, 50:53]:  # a patch, and a soft outline
+        old[part], new[part] = 0.4 * 255, 0.7
+    slowed = CarriedTiles(old, np.full_like(old, trust), old, old).slow_patches(np.array([0]), new)
+    assert slowed[0, 20, 20] == pytest.approx(expected, abs=0.01)
+    np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])

@@ -1,7 +1,7 @@
 """The stage that chooses objects once and then tracks them, with stand-ins that know boxes by their colors."""
 
 from itertools import count
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import numpy as np
 import pytest
@@ -10,6 +10,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from isomer import Segmenter
 from isomer.batch import BatchOptions
 from isomer.batch.shards import Shard
+from isomer.flow import DISFlow
 from isomer.masks import iou
 from isomer.objects.tracking.close_up import CloseUp
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
@@ -407,3 +408,19 @@ def test_a_small_close_up_stands_in_for_every_second_calm_key_frame_of_a_long_sh
     all_keys, color_sam.encoded = color_sam.encoded, 0
     assert worst(create_segmenter()(images), truths, 1) > 0.9
     assert all_keys - color_sam.encoded in (3, 4)  # there are six or seven in the last 240 frames
+
+
+@pytest.mark.parametrize("length", [9, 21])
+def test_a_short_fast_shot_gets_more_votes_than_its_sparse_key_frames(color_sam, length):
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (20 + 10 * n, 20 + 25 * (n % 2)))], length)
+    backend = ErringBackend()
+    with patch("isomer.flow.key_frames.MAX_MOTION", 0):  # every frame may be a key frame
+        assert worst(create_segmenter(backend)(images), truths, 1) > 0.8
+    assert 4 <= backend.calls <= 5
+
+
+def test_a_calm_shot_gets_few_votes_and_only_these_need_the_users_flow(color_sam):
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n // 16, 60))], 300)
+    backend, flow = ErringBackend(), Mock(wraps=DISFlow())
+    assert worst(create_segmenter(backend, flow=flow)(images), truths, 1) > 0.9
+    assert backend.calls == flow.call_count <= 5 + 250 / 60 + 1

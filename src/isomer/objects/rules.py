@@ -43,9 +43,8 @@ class TrackingRules:
 
     # frames from the next one to be finished to the last one that is read
     look_ahead: int = 48
-    # frames between two votes of the proposer, and the same while they agree with the objects
+    # frames between two votes of the proposer; twice as many while they agree with the objects
     vote_interval: int = 12
-    agreed_interval: int = 32
     # support from which on an object begins or returns, and below which it ends
     min_support: float = 0.6
     lost_support: float = 0.15

@@ -27,7 +27,7 @@ from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.identities import Identities
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.named import NamedObjects, Search
-from isomer.objects.tracking.votes import Propose
+from isomer.objects.tracking.votes import MIN_VOTES, Propose
 from isomer.options import QualityPreset
 from isomer.stream.faint_objects import add_all_traces, add_faint_objects
 from isomer.stream.main_object import keep_main_object
@@ -146,6 +146,7 @@ class _ShotTracking:
         self._reached = 0  # last key frame that the objects have reached
         self._checked: int | None = None  # last key frame for which a small close-up may stand in
         self._chosen: int | None = None  # last key frame of the last choice
+        self._passed: dict[int, Propose] = {}  # proposers of the stream's key frames that the first choice has left out
 
     def add(self, frame: Frame, propose: Propose, may_be_key: bool) -> Iterator[Interval]:
         """Take the next frame with its proposer; yield the frames that have waited long enough."""
@@ -158,15 +159,22 @@ class _ShotTracking:
         for budget in self._budgets:
             budget.add_frame()
         if not keys or self._named.is_sighted(position) or (may_be_key and self._is_due(position)):
-            self._add_key()
+            self._add_key(*self._last)
             while position - keys[0] >= TRACKING.look_ahead:
+                self._passed.clear()
                 yield self._finish_interval(is_end=False)
+        elif may_be_key and self._chosen is None:
+            self._passed[position] = self._last[1]
 
     def finish(self, *, keeps_last: bool = True) -> Iterator[Interval]:
         """Yield the frames that still wait."""
         position = self._last[0]
         if position != self._keys[-1]:
-            self._add_key()
+            self._add_key(*self._last)
+        # With few votes, a short shot would more often take a shirt for a child.
+        while self._passed and len(self._keys) < MIN_VOTES:
+            farthest = max(self._passed, key=lambda other: min(abs(other - key) for key in self._keys))
+            self._add_key(farthest, self._passed[farthest])
         while len(self._keys) > 1:
             yield self._finish_interval(is_end=True)
         if keeps_last:
@@ -197,8 +205,8 @@ class _ShotTracking:
         is_new = (confidence < 0.5) & (np.maximum(known, carry_map(known, flow)) < 0.5)
         return measure_thickness(is_new) > TRACKING.max_gap_thickness
 
-    def _add_key(self) -> None:
-        position, propose = self._last
+    def _add_key(self, position: int, propose: Propose) -> None:
+        self._passed.pop(position, None)
         main, *bystanders = self._groups
         is_far = bool(self._keys) and position - self._keys[-1] > TRACKING.calm_distance
         is_calm = is_far and not self._shows_something_new(position)

@@ -81,7 +81,7 @@ class ObjectGroup:
         """
         self._needs_votes = False
         if self.tracks:
-            self.votes.collect(TRACKING.agreed_interval, skips_calm=True)
+            self.votes.collect(2 * TRACKING.vote_interval, skips_calm=True)
             if not is_end and self._agrees(self.read_votes()):
                 return
         self.votes.collect(TRACKING.vote_interval)

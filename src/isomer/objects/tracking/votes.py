@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import insort
 from collections.abc import Callable
 from itertools import pairwise
 
@@ -16,7 +17,8 @@ from isomer.system.prefetch import check_stop
 Propose = Callable[[], Probability]
 """Runs the proposer on one frame, and returns its probability map, float32 [h, w] of any size."""
 
-_MIN_VOTES = 5  # in a short shot
+MIN_VOTES = 5
+"""Number of votes that a short shot gets."""
 _NEIGHBORS = 2  # votes on each side that go into an average
 
 
@@ -40,10 +42,10 @@ class Votes:
         return self._maps[position]
 
     def add_key(self, position: int, propose: Propose, is_calm: bool = False) -> None:
-        """Add a key frame after the others. In a calm one, nothing has changed beside the objects since the last."""
+        """Add a key frame. In a calm one, nothing has changed beside the objects since the last."""
         if is_calm and self.keys[-1] not in self._needless:
             self._needless.add(position)
-        self.keys.append(position)
+        insort(self.keys, position)
         self._proposers[position] = propose
 
     def forget_before(self, position: int) -> None:
@@ -61,7 +63,7 @@ class Votes:
     def collect(self, interval: int, *, skips_calm: bool = False) -> None:
         """Let the proposer vote on the key frames that are so many frames from all votes; fewer in a short shot."""
         span = self.keys[-1] - self.keys[0]
-        distance = interval if span >= TRACKING.look_ahead else min(interval, span / (_MIN_VOTES - 1))
+        distance = interval if span >= TRACKING.look_ahead else min(interval, span / (MIN_VOTES - 1))
         for position in self.keys:
             if skips_calm and position in self._needless:
                 continue
