@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow, FlowEstimator, flow_to_image
+from isomer.flow.cuts import is_blank
 from isomer.flow.key_frames import FramePair, select_key_pairs
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
@@ -87,13 +88,11 @@ class InputBuilder:
 
     def list_candidates(self, frames: Iterable[Frame]) -> Iterator[CandidateFrame]:
         """Yield all frames of a video for the tracker. Few of them get a vote, so a rough flow selects key frames."""
-        rough, earlier = timed("flow")(DISFlow(refinements=0, stride=6).__call__), None
+        rough = timed("flow")(DISFlow(refinements=0, stride=6).__call__)
         for (frame, _, _, starts_shot), pairs in self._select_key_pairs(frames, rough):
-            if pairs:
-                create_input = partial(self._create_from_pairs, pairs)
-            else:
-                create_input = partial(self.create_input, frame, earlier or frame)
-            yield CandidateFrame(frame, bool(pairs), starts_shot, create_input)
+            if starts_shot:
+                earlier = frame
+            yield CandidateFrame(frame, bool(pairs), starts_shot, partial(self._create_late, frame, earlier, pairs))
             earlier = frame
 
     def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
@@ -110,8 +109,10 @@ class InputBuilder:
         with self._lock:
             return self._estimator(source, target)
 
-    def _create_from_pairs(self, pairs: tuple[FramePair, ...]) -> NetworkInput:
-        return self._create_input(pairs[0].frame, tuple(pair.estimate(self._estimate) for pair in pairs))
+    def _create_late(self, frame: Frame, earlier: Frame, pairs: tuple[FramePair, ...]) -> NetworkInput:
+        if pairs:
+            return self._create_input(frame, tuple(pair.estimate(self._estimate) for pair in pairs))
+        return self.create_input(frame, frame if is_blank(earlier.decoded) else earlier)
 
     @timed("resize")
     def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
