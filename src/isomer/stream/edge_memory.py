@@ -72,8 +72,8 @@ class CarriedTiles(NamedTuple):
 
     def slow_patches(self, indices: NDArray[np.intp], alpha: NDArray[np.float32]) -> NDArray[np.float32]:
         """Return the network's alpha of some tiles, held back in doubtful patches: these would pop in and out."""
-        old, new, trust = (values.reshape(-1, TILE) for values in (self.alpha[indices], alpha, self.trust[indices]))
-        levels = _to_levels(new)
+        old, trust = (values[indices].reshape(-1, TILE) for values in (self.alpha, self.trust))
+        levels = _to_levels(alpha.reshape(-1, TILE))
         if not (cores := _find_patches(old, levels)).any():
             return alpha
         weight = cv2.blur(cv2.dilate(cores, _AROUND_PATCH) * trust, (3, 3)) * np.float32(_PATCH_INERTIA / 255**2)
@@ -123,8 +123,9 @@ class EdgeMemory:
         # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
         is_same = cv2.dilate(cv2.absdiff(cv2.extractChannel(tiles, 3), old_map), _AROUND) <= 128
         gray = _to_gray(tiles)
-        planes = alpha, compute_trust(gray, old_gray) * is_same, slope, np.subtract(gray, old_gray, dtype=np.int16)
-        return CarriedTiles(*(plane.reshape(-1, TILE, TILE) for plane in planes))
+        trust, change = compute_trust(gray, old_gray) * is_same, np.subtract(gray, old_gray, dtype=np.int16)
+        shape = -1, TILE, TILE
+        return CarriedTiles(alpha.reshape(shape), trust.reshape(shape), slope.reshape(shape), change.reshape(shape))
 
 
 def _find_patches(old: Image, new: Image) -> Image:
