@@ -84,7 +84,8 @@ class ObjectGroup:
             self.votes.collect(2 * TRACKING.vote_interval, skips_calm=True)
             if not is_end and self._agrees(self.read_votes()):
                 return
-        self.votes.collect(TRACKING.vote_interval)
+        # The first choice lasts, so all its regular key frames vote.
+        self.votes.collect(TRACKING.vote_interval if self._is_chosen else TRACKING.key_distance)
         shown = self.read_votes()
         for track in self.tracks:
             if not self._stays(track, shown):
