@@ -50,7 +50,7 @@ class FrameMotion(NamedTuple):
     starts_shot: bool
 
 
-class FramePair(NamedTuple):
+class FlowEnds(NamedTuple):
     """Two frames between which a flow is estimated."""
 
     frame: Frame
@@ -97,7 +97,7 @@ def select_key_frames(
 
 def select_key_pairs(
     frames: Iterable[Frame], estimator: FlowEstimator, max_step: int, *, both: bool, key_interval: int, is_sparse: bool
-) -> Iterator[tuple[FrameMotion, tuple[FramePair, ...]]]:
+) -> Iterator[tuple[FrameMotion, tuple[FlowEnds, ...]]]:
     """Yield what `select_key_frames` does, with the frames of each flow, so that a better one can be estimated."""
     max_motion = 2 * MAX_MOTION if is_sparse else MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
@@ -119,21 +119,21 @@ def _process_shot(
     both: bool,
     key_interval: int,
     max_motion: float,
-) -> Iterator[tuple[FrameMotion, tuple[FramePair, ...]]]:
+) -> Iterator[tuple[FrameMotion, tuple[FlowEnds, ...]]]:
     """Yield the frames of one shot, given with their position in the video."""
     key_interval, max_step = min(key_interval, MAX_KEY_DISTANCE), min(max_step, MAX_STEP)
     past: deque[Frame] = deque(maxlen=max_step)  # newest first
     upcoming = deque(islice(frames, max_step + 1))  # the current frame, then later ones
     step, next_key = 1, 0
 
-    def estimate(frame: Frame) -> tuple[FrameMotion, tuple[FramePair, ...]]:
+    def estimate(frame: Frame) -> tuple[FrameMotion, tuple[FlowEnds, ...]]:
         forward_step, backward_step = min(step, len(upcoming) - 1), min(step, len(past))
         pairs = []
         if forward_step and (both or forward_step >= backward_step):
-            pairs.append(FramePair(frame, upcoming[forward_step][1], forward_step))
+            pairs.append(FlowEnds(frame, upcoming[forward_step][1], forward_step))
         if backward_step and (both or not pairs):
-            pairs.append(FramePair(frame, past[backward_step - 1], -backward_step))
-        estimated = [(pair, pair.estimate(estimator), abs(pair.step)) for pair in pairs or [FramePair(frame, frame, 0)]]
+            pairs.append(FlowEnds(frame, past[backward_step - 1], -backward_step))
+        estimated = [(pair, pair.estimate(estimator), abs(pair.step)) for pair in pairs or [FlowEnds(frame, frame, 0)]]
         if both and len(estimated) == 1:
             estimated *= 2
         used, flows, steps = zip(*estimated, strict=True)

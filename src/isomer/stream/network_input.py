@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import DISFlow, Flow, FlowEstimator, flow_to_image
 from isomer.flow.cuts import is_blank
-from isomer.flow.key_frames import FramePair, select_key_pairs
+from isomer.flow.key_frames import FlowEnds, select_key_pairs
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
 from isomer.options import QualityPreset
@@ -109,7 +109,7 @@ class InputBuilder:
         with self._lock:
             return self._estimator(source, target)
 
-    def _create_late(self, frame: Frame, earlier: Frame, pairs: tuple[FramePair, ...]) -> NetworkInput:
+    def _create_late(self, frame: Frame, earlier: Frame, pairs: tuple[FlowEnds, ...]) -> NetworkInput:
         if pairs:
             return self._create_input(frame, tuple(pair.estimate(self._estimate) for pair in pairs))
         return self.create_input(frame, frame if is_blank(earlier.decoded) else earlier)
