@@ -18,7 +18,7 @@ Propose = Callable[[], Probability]
 """Runs the proposer on one frame, and returns its probability map, float32 [h, w] of any size."""
 
 MIN_VOTES = 5
-"""Number of votes that a short shot gets."""
+"""Number of votes that a short shot should get; it gets fewer if its key frames are unevenly spaced."""
 _NEIGHBORS = 2  # votes on each side that go into an average
 
 
