@@ -25,6 +25,7 @@ from isomer.cli._arguments import (
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.errors import InputError, format_command
 from isomer.options import VideoOptions
+from isomer.system.process_settings import limit_opencv_threads
 
 PIPES = ("input", "out")
 
@@ -54,6 +55,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.pipeline.outputs import choose_formats
     from isomer.pipeline.video import write_video
 
+    limit_opencv_threads()
     options = choose_formats(parse_options(VideoOptions, arguments), arguments.out)
     confirm_overwrite(arguments, arguments.out, formats=options.formats)
     _mention_project(arguments.input)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from copy import copy
 from enum import IntEnum
-from functools import cache
+from functools import cache, partial
 from typing import NamedTuple
 
 import cv2
@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Logits
 from isomer.runtime import Runtime
-from isomer.runtime.machine import count_workers
+from isomer.runtime.machine import count_streams
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 
 SIDE_STEP = 224
@@ -28,7 +28,8 @@ SMALL_SIDE = SIDE_STEP
 """Side of the small images, which take a quarter of the time."""
 MASK_SIDE = SIDE // 4
 """Side of the masks that the network returns for it."""
-_PARTS = "encoder", "memory_encoder", "memory_attention", "decoder"
+_LIGHT_PARTS = "memory_encoder", "decoder"
+_PARTS = "encoder", "memory_attention", *_LIGHT_PARTS
 _MAX_INTERPOLATED = 1.5  # reduction up to which cubic interpolation keeps a third of a line of one pixel
 
 
@@ -86,15 +87,15 @@ class Sam2:
     def __init__(self, runtime: Runtime = Runtime()) -> None:
         self._runtime = runtime
         # Large images are tracked one after the other, with all cores. Small ones run side by side, one on each core.
-        self._large = {part: load_network("sam2", runtime, part) for part in _PARTS}
-        workers = count_workers()
-        self._small = {part: load_network("sam2", runtime, part, threads=workers, streams=workers) for part in _PARTS}
+        load, streams = partial(load_network, "sam2", runtime), count_streams()
+        self._large = {part: load(part, is_light=part in _LIGHT_PARTS) for part in _PARTS}
+        self._small = {part: load(part, threads=streams, streams=streams, is_light=True) for part in _PARTS}
 
     def with_own_encoder(self) -> Sam2:
         """Return the network for a side that is rarely needed: its 250 MB are free again once it is dropped."""
         target, other = self._runtime.on_device(), copy(self)
         if target is None or target.device == "cpu":  # on other devices, loading takes too long
-            other._large = self._large | {"encoder": load_network("sam2", self._runtime, "encoder")}
+            other._large = self._large | {"encoder": load_network("sam2", self._runtime, "encoder", is_light=True)}
         return other
 
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
@@ -139,13 +140,16 @@ class Sam2:
             for logits, qualities, pointers, visibility in answers
         ]
 
-    def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
-        """Return the memory of a given mask, which counts as certain, or of one that the network has proposed."""
+    def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
+        """Return the memory of a given mask, which counts as certain, or of one that the network has proposed.
+
+        For a given mask, another memory of the same object saves a run of the decoder.
+        """
         size = features.side, features.side
         if isinstance(mask, Proposal):
             pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, size) / 2)) / 2
         else:
-            pointer = self.decode(features, mask=10 * np.sign(mask))[0].pointer
+            pointer = (like or self.decode(features, mask=10 * np.sign(mask))[0]).pointer
             probability = (cv2.resize(mask, size) > 0).astype(np.float32)
         inputs: Inputs = {"coarse": features.coarse, "mask": probability}
         return Memory(self._get_part("memory_encoder", features.side)(inputs)[0], pointer)

@@ -22,6 +22,8 @@ from pathlib import Path
 from typing import TypeVar
 from uuid import uuid4
 
+import numpy as np
+
 from isomer.errors import reason
 
 T = TypeVar("T")
@@ -35,6 +37,7 @@ _PRUNABLE = re.compile(r"(openvino|onnx|coreml)(-[0-9a-f]+)+")
 _TEMPORARY = re.compile(r"\.[0-9a-f]{32}")
 _MAX_WRITING = 3600  # seconds after which an unfinished entry is that of a killed process
 _CHUNK = 2**18  # bytes of a file that are read at once, so that they stay in the processor's cache
+_BLOCK = 2**12  # bytes that are summed for a checksum
 _PACKAGE = Path(__file__).parents[1]
 
 _log = logging.getLogger(__name__)
@@ -147,15 +150,17 @@ def _name_temporary(folder: Path) -> Path:
 
 
 def _list_checksums(folder: Path) -> bytes:
-    """List the CRC-32 of each file, which finds accidental damage several times as fast as a hash."""
     files = sorted(file for file in folder.glob("[!.]*") if file.name != _CHECKSUMS)
-    return "".join(f"{_compute_crc(file):08x} {file.name}\n" for file in files).encode()
+    return "".join(f"{_compute_checksum(file):08x} {file.name}\n" for file in files).encode()
 
 
-def _compute_crc(file: Path) -> int:
+def _compute_checksum(file: Path) -> int:
+    """Return the CRC-32 of the sums of a file's blocks. It finds damage far faster than that of all bytes."""
     checksum = 0
     for chunk in _read_chunks(file):
-        checksum = zlib.crc32(chunk, checksum)
+        end = len(chunk) - len(chunk) % _BLOCK
+        sums = np.frombuffer(chunk, np.uint64, end // 8).reshape(-1, _BLOCK // 8).sum(1)
+        checksum = zlib.crc32(sums.tobytes() + chunk[end:], checksum)
     return checksum
 
 

@@ -15,7 +15,7 @@ _CPU_INFO = Path("/proc/cpuinfo")
 # Control groups limit containers, services and the jobs of a scheduler.
 _OWN_GROUPS = Path("/proc/self/cgroup")
 _GROUPS = Path("/sys/fs/cgroup")
-_MAX_WORKERS = 8
+_MAX_WORKERS, _WORKERS_PER_STREAM = 8, 3
 _NO_MEMORY = re.compile("bad.alloc|(failed to|can.?n?o?t) allocate|out of memory", re.IGNORECASE)
 
 
@@ -50,6 +50,11 @@ def usable_cores() -> int:
 def count_workers() -> int:
     """Return the number of tasks to compute side by side: one per core, but each needs memory."""
     return min(usable_cores(), _MAX_WORKERS)
+
+
+def count_streams() -> int:
+    """Return how many calls of one network the workers get at once. Each is loaded anew, and they run several."""
+    return math.ceil(count_workers() / _WORKERS_PER_STREAM)
 
 
 def memory_limit() -> int | None:

@@ -16,7 +16,7 @@ from isomer.errors import InputError, brief, require
 from isomer.runtime.cache import derive_folder, get_network_folder
 from isomer.runtime.devices import Runtime
 from isomer.runtime.download import fetch_weights
-from isomer.runtime.machine import report_lack_of_memory
+from isomer.runtime.machine import is_x86, report_lack_of_memory
 from isomer.runtime.onnx_file import add_weights, remove_rounding
 from isomer.runtime.probes import Inputs
 from isomer.runtime.self_test import Fallback, NetworkFunction, no_way, run_on_device, select_way
@@ -31,7 +31,7 @@ _log = logging.getLogger(__name__)
 
 
 def load_network(
-    name: str, runtime: Runtime, part: str = "", *, threads: int | None = None, streams: int = 1
+    name: str, runtime: Runtime, part: str = "", *, threads: int | None = None, streams: int = 1, is_light: bool = False
 ) -> NetworkFunction:
     """Load a network. Where it fails its self-test, another device, precision or backend runs it, with a note.
 
@@ -41,6 +41,8 @@ def load_network(
         part: Which file of a network that has several.
         threads: Number of threads on the processor; by default one per core.
         streams: Number of calls that OpenVINO computes at once, each with its share of these threads.
+        is_light: Whether it has no attention among many cells. It then runs as fast without the kernels that OpenVINO
+            joins from several layers, and these take half of the time and of the memory of loading it.
 
     Raises:
         InputError: The weights cannot be downloaded, or their license rules out the runtime's commercial use.
@@ -50,7 +52,7 @@ def load_network(
         raise InputError(f"{name}: these weights are not for commercial use; leave out commercial=True")
     graph, target = BundledGraph(name, part), runtime.on_device()
     require(f"the network {name}", runtime.on_cpu().backend, runtime.on_cpu().package)
-    load = prepare_graph(graph, threads, streams)
+    load = prepare_graph(graph, threads, streams, is_light)
 
     def load_on_cpu(precision: str = runtime.precision) -> NetworkFunction:
         return _load_on_cpu(graph, list_ways(graph, replace(runtime, precision=precision)), load)
@@ -65,7 +67,7 @@ def load_network(
 
 
 def prepare_graph(
-    graph: BundledGraph, threads: int | None = None, streams: int = 1
+    graph: BundledGraph, threads: int | None = None, streams: int = 1, is_light: bool = False
 ) -> Callable[[Way], NetworkFunction]:
     """Fetch the weights of a graph, and return a function that loads it in one way, without a test.
 
@@ -81,7 +83,8 @@ def prepare_graph(
             return _load_in_onnxruntime(
                 remove_rounding(graph.path.read_bytes()) if has_rounding else source, way, threads
             )
-        return _load_in_openvino((way.precision == "int8" and graph.int8_path) or source, way, threads, streams)
+        path = (way.precision == "int8" and graph.int8_path) or source
+        return _load_in_openvino(path, way, threads, streams, is_light)
 
     return load
 
@@ -111,7 +114,9 @@ def _note_missing_device(device: str) -> None:
     _log.warning("%s: not available in OpenVINO or ONNX Runtime; the processor runs the smaller networks", device)
 
 
-def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams: int) -> NetworkFunction:
+def _load_in_openvino(
+    path: Path | bytes, way: Way, threads: int | None, streams: int, is_light: bool
+) -> NetworkFunction:
     from isomer.runtime.integer_matrices import adapt_to_processor
     from isomer.runtime.openvino_core import compile_model, core, ov, to_float
     from isomer.runtime.openvino_faults import avoid_joined_conversions, remove_endless_limits
@@ -124,6 +129,8 @@ def _load_in_openvino(path: Path | bytes, way: Way, threads: int | None, streams
         settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
     if way.device == "cpu" and streams > 1:
         settings["NUM_STREAMS"] = streams
+    if way.device == "cpu" and is_light and is_x86():  # it was measured only there
+        settings["SNIPPETS_MODE"] = "DISABLE"
     lock, free_streams = Lock(), Semaphore(streams)
     # One ONNX file serves integers and floats, which the settings do not tell apart.
     folder = derive_folder(get_network_folder(path, ("openvino",)), way.precision) if isinstance(path, Path) else None

@@ -10,6 +10,8 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+import numpy as np
+
 from isomer.runtime.cache import derive_folder, load_or_create
 from isomer.runtime.machine import usable_cores
 
@@ -34,6 +36,7 @@ with hide_packages("openvino_telemetry", "openvino.tools.ovc"):
 __all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov", "skip_rounding", "to_float"]
 
 _COMPILED = "network.blob"
+_MAPS_FILES = "2026"  # the version from which on OpenVINO loads a model without copying it
 
 
 def _convert_model(*arguments: Any, **options: Any) -> ov.Model:
@@ -62,15 +65,26 @@ def compile_model(
     """Compile the model that `read` returns for these shapes; one from the cache takes less than half the time.
 
     OpenVINO's own cache is not used: it checks no file, and overwrites those that other processes have mapped.
+    Keep the result for as long as one of its requests runs.
     """
     device = device.upper().replace(":", ".")
     hardware = [core().get_property(device, name) for name in ("FULL_DEVICE_NAME", "OPTIMIZATION_CAPABILITIES")]
     return load_or_create(
         derive_folder(cache_folder, (shapes, hardware, settings, usable_cores())),
-        lambda folder: core().import_model(BytesIO((folder / _COMPILED).read_bytes()), device, settings),
+        lambda folder: _read_compiled(folder / _COMPILED, device, settings),
         lambda: core().compile_model(read(), device, settings),
         _write_compiled,
     )
+
+
+def _read_compiled(file: Path, device: str, settings: dict[str, object]) -> ov.CompiledModel:
+    """Load a compiled model. On the processor it reads its weights from the mapped file, which saves two copies."""
+    if device != "CPU" or ov.__version__ < _MAPS_FILES:
+        return core().import_model(BytesIO(file.read_bytes()), device, settings)
+    mapped = ov.Tensor(np.asarray(np.memmap(file, np.uint8, "c")), shared_memory=True)
+    compiled = core().import_model(mapped, device, settings)
+    compiled.mapped_file = mapped  # OpenVINO does not keep it open
+    return compiled
 
 
 def _write_compiled(compiled: ov.CompiledModel, folder: Path) -> None:

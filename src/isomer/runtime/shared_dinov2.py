@@ -29,7 +29,8 @@ class SharedDinov2Backend(Backend):
     stride, workers = 2 * _CELL, 1
 
     def __init__(self, runtime: Runtime, threads: int | None = None) -> None:
-        self._dinov2, self._fuse = (load_network(name, runtime, threads=threads) for name in ("dinov2", DEFAULT_MODEL))
+        self._dinov2 = load_network("dinov2", runtime, threads=threads)
+        self._fuse = load_network(DEFAULT_MODEL, runtime, threads=threads, is_light=True)
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
         """See `Backend`."""

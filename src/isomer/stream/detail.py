@@ -16,7 +16,7 @@ from isomer.masks import Probability, Window, to_probability
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
 from isomer.runtime import Runtime
-from isomer.runtime.machine import count_workers, usable_cores
+from isomer.runtime.machine import count_streams, usable_cores
 from isomer.runtime.network import Inputs, load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
@@ -42,9 +42,9 @@ class DetailRefiner:
         self, size: int, runtime: Runtime = Runtime(), name: str = "free_detail", *, is_parallel: bool = False
     ) -> None:
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
-        streams = count_workers() if is_parallel else 1
+        streams = count_streams() if is_parallel else 1
         threads = streams if is_parallel else max(usable_cores() // 2, 1)  # the other stages need the rest
-        self._network = load_network(name, runtime, threads=threads, streams=streams) if size else None
+        self._network = load_network(name, runtime, threads=threads, streams=streams, is_light=True) if size else None
 
     @property
     def is_on(self) -> bool:

@@ -218,7 +218,8 @@ def get_memory_length(is_tracked: bool) -> int:
 
 
 def _load(runtime: Runtime, is_tracked: bool) -> NetworkFunction:
-    return load_network("edges", runtime, "tracked" if is_tracked else "", threads=max(usable_cores() // 4, 1))
+    threads = max(usable_cores() // 4, 1)
+    return load_network("edges", runtime, "tracked" if is_tracked else "", threads=threads, is_light=True)
 
 
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network

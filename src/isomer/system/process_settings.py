@@ -35,6 +35,13 @@ def let_idle_threads_sleep() -> None:
     os.environ.setdefault("OPENBLAS_THREAD_TIMEOUT", "4")
 
 
+def limit_opencv_threads() -> None:
+    """Give OpenCV half of the cores: the stages of a video run side by side, and waking threads for each call costs."""
+    import cv2  # which takes long, and most commands do without
+
+    cv2.setNumThreads(min(cv2.getNumThreads(), max(cv2.getNumberOfCPUs() // 2, 1)))
+
+
 def _configure_glibc(values: dict[int, int]) -> None:
     if sys.platform == "linux":
         with suppress(OSError, AttributeError):  # another C library
