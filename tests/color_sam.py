@@ -31,7 +31,7 @@ class ColorSam:
         colors = np.where(np.ptp(small, axis=2) > 70, is_high @ (1, 2, 4), 0)
         return Features(colors, colors, colors < 0)
 
-    def memorize(self, features: Features, mask: Logits | Proposal) -> Memory:
+    def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
         inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
         return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())
 

@@ -69,6 +69,22 @@ def test_damaged_compiled_network_is_compiled_again(tmp_path: Path, monkeypatch:
         np.testing.assert_array_equal(create_backend("isomer_efficientnet_lite0", "openvino")(image, image), expected)
 
 
+@pytest.mark.parametrize("place", [0, 4095, 300_000, 300_002], ids=["first", "end of a block", "rest", "last"])
+def test_one_changed_bit_is_found(tmp_path: Path, place: int) -> None:
+    content, folder = bytearray(np.random.default_rng(0).bytes(300_003)), tmp_path / "openvino-0"
+
+    def load() -> bytes:
+        return load_or_create(
+            folder, lambda f: (f / "a").read_bytes(), lambda: b"new", lambda n, f: (f / "a").write_bytes(n)
+        )
+
+    load_or_create(folder, print, lambda: content, lambda network, new: (new / "a").write_bytes(network))
+    assert load() == content
+    content[place] ^= 1
+    (folder / "a").write_bytes(content)
+    assert load() == b"new"
+
+
 def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     def raise_disk_full(network: str, folder: Path) -> None:
         raise OSError(28, "No space left on device")

@@ -80,7 +80,7 @@ class TrackingRules:
     # its networks would take longer to load than it saves
     check_start: int = 480
     # gap from which on filling takes a small close-up
-    small_gap: float = 1.2
+    small_gap: float = 1.35
 
 
 TRACKING = TrackingRules()

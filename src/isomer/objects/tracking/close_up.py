@@ -145,13 +145,13 @@ class CloseUp:
         answers = self._sam.decode_batch(features, [()] * len(objects)) if objects else []
         return [self._choose(answer, sought.expected) for answer, sought in zip(answers, objects, strict=True)]
 
-    def memorize(self, mask: Logits | Proposal) -> Memory:
-        """Return the memory of the object's mask, a given one or that of `find`."""
+    def memorize(self, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
+        """Return the memory of the object's mask, a given one or that of `find`; see `Sam2.memorize`."""
         if isinstance(mask, Proposal):
             return self._sam.memorize(
                 self._features, mask._replace(logits=self._crop(mask.logits - _BIAS, self._side // 4))
             )
-        return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side))
+        return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side), like)
 
     def cuts_off(self, mask: Mask) -> bool:
         """Whether a mask reaches a border of the part behind which the frame goes on."""

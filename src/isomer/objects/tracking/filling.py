@@ -75,6 +75,7 @@ class FinishedFrame:
     def __init__(self, position: int, logits: Mapping[Track, Logits], shape: tuple[int, int]) -> None:
         self.position, self.logits, self.united = position, logits, unite(map(to_map, logits.values()), shape)
         self.drawn: Probability | None = None
+        self._references = {track: track.references[0] for track in logits if track.references}  # as they are now
         self._memories: dict[Track, Memory] | None = None
         self._lock = Lock()
 
@@ -101,7 +102,10 @@ class FinishedFrame:
         with self._lock:
             if self._memories is None and self.logits:
                 close_up = _look_closely(sam, frames, self.position, self.united > 0.5)
-                self._memories = {track: close_up.memorize(logits) for track, logits in self.logits.items()}
+                self._memories = {
+                    track: close_up.memorize(logits, self._references.get(track))
+                    for track, logits in self.logits.items()
+                }
             return self._memories or {}
 
 

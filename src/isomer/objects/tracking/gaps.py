@@ -9,10 +9,11 @@ from math import inf
 import cv2
 import numpy as np
 
+from isomer.flow.correspondence import Correspondence
 from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
-from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Probability
+from isomer.flow.warp import resize_map, warp_backward
+from isomer.masks import Mask, Probability
 from isomer.objects.geometry import coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 
@@ -31,10 +32,15 @@ def measure_gap(frames: FrameWindow, start: int, end: int, first: Probability, l
     if not (first.any() or last.any()):
         return 0.0
     _, _, to_before, to_after = frames.between(start, (start + end) // 2, end)
-    one, other = carry_map(first, to_before.flow) >= 0.5, carry_map(last, to_after.flow) >= 0.5
-    confidence = np.asarray(cv2.erode(np.minimum(to_before.confidence, to_after.confidence), _NEAR), np.float32)
-    gap = (one ^ other) & (resize_map(confidence, *one.shape) < 0.5)
+    one, other = _carry_mask(first, to_before), _carry_mask(last, to_after)
+    is_changed = np.minimum(to_before.confidence, to_after.confidence) < 0.5
+    gap = (one ^ other) & (cv2.dilate(is_changed.view(np.uint8), _NEAR) > 0)
     return max(measure_thickness(gap) / TRACKING.max_gap_thickness, coverage(gap, one | other) / TRACKING.max_gap_area)
+
+
+def _carry_mask(probability: Probability, link: Correspondence) -> Mask:
+    """Return the mask of another frame as it lies in this one, at the size of the flow."""
+    return warp_backward(resize_map(probability, *link.confidence.shape), link.flow) >= 0.5
 
 
 def divide(
