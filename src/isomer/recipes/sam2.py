@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 from torch import Tensor, nn
 from torch.export import Dim
 from transformers import Sam2VideoConfig, Sam2VideoModel
-from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleAttention, Sam2MultiScaleBlock, do_pool
+from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleBlock
 from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
 from isomer.media.images.resize import resize_image
@@ -57,10 +57,10 @@ class _Part(nn.Module):
 
 
 class _Block(nn.Module):
-    """The library's block for a grid [1, S, S, C] of whole windows, which needs no padding, so that S can vary.
+    """The library's block for a list of tokens, [1, N, C], in the order of `_order_cells`.
 
-    For speed it has three projections in place of a split, and its layers read lists of tokens, for which OpenVINO has
-    faster integer kernels.
+    In that order a window and a pooled square are runs of tokens, so nothing has to be padded or moved. For speed it
+    also has three projections in place of a split.
     """
 
     def __init__(self, block: Sam2MultiScaleBlock) -> None:
@@ -71,27 +71,17 @@ class _Block(nn.Module):
             for projection, part in zip(self.projections, values.detach().chunk(3), strict=True):
                 setattr(projection, name, nn.Parameter(part.clone()))
 
-    def forward(self, grid: Tensor) -> Tensor:
-        block, normed = self.block, self.block.layer_norm1(grid)
+    def forward(self, tokens: Tensor) -> Tensor:
+        block, normed = self.block, self.block.layer_norm1(tokens)
+        query, key, value = (projection(normed) for projection in self.projections)
         if block.dim != block.dim_out:
-            grid = do_pool(block.proj(normed), block.query_stride)
-        if side := block.window_size:
-            count = normed.shape[1] // side
-            windows = normed.view(count, side, count, side, -1).transpose(1, 2).flatten(0, 1)
-            attended = torch.unflatten(self._attend(block.attn, windows), 0, (count, count)).transpose(1, 2)
-        else:
-            attended = self._attend(block.attn, normed)
-        grid = grid + attended.reshape(grid.shape)
-        hidden: Tensor = block.mlp(block.layer_norm2(grid).flatten(1, 2))
-        return grid + hidden.view(grid.shape)
-
-    def _attend(self, attention: Sam2MultiScaleAttention, windows: Tensor) -> Tensor:
-        query, key, value = (projection(windows.flatten(1, 2)) for projection in self.projections)
-        query = do_pool(query.unflatten(1, windows.shape[1:3]), attention.query_stride)
-        parts = query.flatten(1, 2), key, value
-        heads = (x.unflatten(2, (attention.num_attention_heads, -1)).transpose(1, 2) for x in parts)
-        attended: Tensor = attention.proj(F.scaled_dot_product_attention(*heads).transpose(1, 2).flatten(2))
-        return attended.view(query.shape)
+            tokens, query = _pool(block.proj(normed)), _pool(query)
+        windows = normed.shape[1] // block.window_size**2 if block.window_size else 1
+        heads = block.attn.num_attention_heads
+        parts = (x.view(windows, -1, heads, block.dim_out // heads).transpose(1, 2) for x in (query, key, value))
+        tokens = tokens + block.attn.proj(F.scaled_dot_product_attention(*parts).transpose(1, 2).reshape(tokens.shape))
+        hidden: Tensor = block.mlp(block.layer_norm2(tokens))
+        return tokens + hidden
 
 
 class ImageEncoder(_Part):
@@ -100,20 +90,23 @@ class ImageEncoder(_Part):
     def __init__(self, sam: Sam2VideoModel) -> None:
         super().__init__(sam)
         self.blocks = nn.ModuleList(map(_Block, sam.vision_encoder.backbone.blocks))
+        coarsest, coarse, middle, fine = sam.vision_encoder.neck.convs
+        chains = (fine, sam.mask_decoder.conv_s0), (middle, sam.mask_decoder.conv_s1), (coarse,), (coarsest,)
+        self.neck = nn.ModuleList(map(_join_layers, chains))
 
     def forward(self, image: Tensor) -> tuple[Tensor, Tensor, Tensor]:
         """Return the features."""
-        backbone, decoder = self.sam.vision_encoder.backbone, self.sam.mask_decoder
+        backbone, count = self.sam.vision_encoder.backbone, image.shape[0] // SIDE_STEP
         pixels = (image.float() / 255 - torch.tensor([0.485, 0.456, 0.406])) / torch.tensor([0.229, 0.224, 0.225])
         grid = backbone.patch_embed(pixels.permute(2, 0, 1)[None])
-        grid, stages = grid + self._embed_places(grid.shape[1]), []
+        tokens, stages = _to_tokens(grid + self._embed_places(grid.shape[1]), count), []
         for number, block in enumerate(self.blocks):
-            grid = block(grid)
-            stages += [grid.permute(0, 3, 1, 2)] if number in backbone.stage_ends else []
-        layers = zip(self.sam.vision_encoder.neck.convs, reversed(stages), strict=True)
-        coarsest, coarse, middle, fine = (layer(stage) for layer, stage in layers)
-        coarse = coarse + F.interpolate(coarsest, scale_factor=2.0) + self.sam.no_memory_embedding.view(-1, 1, 1)
-        return decoder.conv_s0(fine), decoder.conv_s1(middle), coarse
+            tokens = block(tokens)
+            stages += [tokens] if number in backbone.stage_ends else []
+        fine, middle, coarse, coarsest = (layer(stage) for layer, stage in zip(self.neck, stages, strict=True))
+        coarsest = coarsest + self.sam.no_memory_embedding
+        coarse = (coarse.unflatten(1, (-1, 4)) + coarsest[:, :, None]).flatten(1, 2)
+        return _to_grid(fine, count, 3), _to_grid(middle, count, 2), _to_grid(coarse, count, 1)
 
     def _embed_places(self, side: int) -> Tensor:
         backbone = self.sam.vision_encoder.backbone
@@ -194,6 +187,54 @@ class MemoryAttention(_Part):
             x = x + layer.linear2(F.relu(layer.linear1(layer.layer_norm3(x))))
         features: Tensor = sam.memory_attention.layer_norm(x)
         return features.T.reshape(coarse.shape)
+
+
+def _order_cells(halvings: int) -> Tensor:
+    """Return the token of each cell of a square of `SIDE_STEP` pixels, in a grid that is halved so often down to 7 x 7.
+
+    The four cells that a halving pools are consecutive.
+    """
+    order = torch.arange(49).view(7, 7)
+    for _ in range(halvings):
+        order = (4 * order[:, None, :, None] + torch.arange(4).view(2, 1, 2)).flatten(0, 1).flatten(1)
+    return order
+
+
+_ORDERS = [_order_cells(halvings) for halvings in range(4)]
+_FINEST_CELLS = _ORDERS[-1].flatten().argsort()  # the cell of each token
+
+
+def _to_tokens(grid: Tensor, count: int) -> Tensor:
+    """Return the finest grid, [1, S, S, C], of `count` x `count` such squares as tokens, [1, S * S, C]."""
+    side = len(_ORDERS[-1])
+    starts = side * torch.arange(count)
+    rows, columns = starts[:, None, None] + _FINEST_CELLS // side, starts[:, None] + _FINEST_CELLS % side
+    return grid.flatten(1, 2).index_select(1, (rows * grid.shape[1] + columns).flatten())
+
+
+def _to_grid(tokens: Tensor, count: int, halvings: int) -> Tensor:
+    """Return tokens as features, [1, C, S, S]."""
+    order = _ORDERS[halvings]
+    starts = order.numel() * torch.arange(count * count).view(count, 1, count, 1)
+    cells = tokens.index_select(1, (starts + order[:, None]).flatten())
+    return cells.transpose(1, 2).reshape(1, -1, count * len(order), count * len(order))
+
+
+def _pool(tokens: Tensor) -> Tensor:
+    """Return the maximum of every four tokens. With a reduction, OpenVINO's attention in integers is wrong."""
+    first, second, third, fourth = torch.split(tokens.reshape(1, -1, 4 * tokens.shape[2]), tokens.shape[2], 2)
+    return torch.maximum(torch.maximum(first, second), torch.maximum(third, fourth))
+
+
+def _join_layers(convolutions: Sequence[nn.Conv2d]) -> nn.Linear:
+    """Return one layer for tokens in place of several convolutions of 1 x 1 pixels in a row."""
+    layer = nn.Linear(convolutions[0].in_channels, convolutions[-1].out_channels)
+    weight, bias = torch.eye(layer.in_features), torch.zeros(layer.in_features)
+    for convolution in convolutions:
+        matrix = convolution.weight.detach().flatten(1)
+        weight, bias = matrix @ weight, F.linear(bias, matrix, convolution.bias).detach()
+    layer.weight, layer.bias = nn.Parameter(weight), nn.Parameter(bias)
+    return layer
 
 
 def _list_cells(side: int) -> Tensor:
