@@ -39,6 +39,7 @@ from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 from isomer.stream.edge_memory import CarriedTiles, EdgeMemory, Tile
+from isomer.stream.haze import clear_haze
 from isomer.system.timing import timed
 
 _GRID = 384  # the first grid has about this many cells squared; a coarser one loses the limbs of small objects
@@ -182,9 +183,12 @@ class EdgeRefiner:
                 is_wisp = is_seen & ~touched_regions(is_seen, is_object[box])
                 wisps = np.divmod(np.flatnonzero(is_wisp), is_wisp.shape[1])  # as an index, a mask is far slower
                 alpha[box][wisps] = slope[box][wisps] = 0
+        keeps_all_softness = not self._is_tracked or self._edges == "matte"
+        if windows and not keeps_all_softness:
+            clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if is_first:
             memory.keep(inputs, alpha, slope)
-        if self._is_tracked and self._edges != "matte" and windows:
+        if windows and not keeps_all_softness:
             _keep_thin_parts(alpha[box], padded[box])
         return _Grid(cell, alpha[inner], slope[inner], is_far[inner])
 
