@@ -15,6 +15,8 @@ class ChoiceRules:
     stability_weight: float = 1.8
     vote_weight: float = 1.7
     contact_weight: float = 0.6
+    # what that score loses, with that area, if most of a clicked mask is a thing that SAM 2 proposes without the click
+    stranger_weight: float = 1.0
     # IoU from which on two masks show the same thing
     same_mask: float = 0.85
     # score below the best one's down to which a click may mean another whole
@@ -64,6 +66,12 @@ class TrackingRules:
     near_area: float = 0.08
     # number of main objects, and of bystanders, at one time
     max_objects: int = 6
+    # number of things at one time that they hold, and the area of what moves beside them from which on such things are
+    # sought, as a fraction of their own
+    max_things: int = 3
+    min_loose_area: float = 0.025
+    # frames between two searches for such things, at most
+    max_search_interval: int = 192
     # number of bystanders at one time that are to be hidden
     max_hidden: int = 24
     # disagreement of two frames' masks that is a gap of 1: the diameter of a disk as a fraction of the diagonal, or an

@@ -53,6 +53,8 @@ class Proposals:
             self.candidates += close_up.decode(add, remove, box)
         self.candidates += [candidate for answer in answers.values() for candidate in answer]
         self._votes = {cell_at(p, area.shape): [self._shrink(c) > 0 for c in answer] for p, answer in answers.items()}
+        self._clicked = cell_at(add[0], area.shape) if add else None
+        self._strangers = self._find_strangers([candidate for answer in answers.values() for candidate in answer])
 
     def select_near(self, candidates: list[Candidate]) -> list[Candidate]:
         """Return the candidates that do not reach far beyond the area, or all if there is none.
@@ -81,14 +83,31 @@ class Proposals:
         """A whole is large and certain, borders little on the rest of the area, and its own points propose it."""
         mask = self._shrink(candidate) > 0
         votes = [max(iou(mask, v) for v in vote) for cell, vote in self._votes.items() if candidate.logits[cell] > 0]
+        another = self._count_another(candidate)
         score = (
             candidate.quality
-            + RULES.size_weight * np.log1p(np.count_nonzero(mask))
+            + RULES.size_weight * np.log1p(np.count_nonzero(mask) - another)
+            - RULES.stranger_weight * bool(another)
             + RULES.stability_weight * candidate.stability
             + RULES.vote_weight * np.mean(votes or [0])
             - RULES.contact_weight * contact(mask, subtract(self._area, mask))
         )
         return Whole(candidate, float(score))
+
+    def _find_strangers(self, answers: Sequence[Candidate]) -> list[Mask]:
+        """Return what single points propose without the user's, as far as none of them joins it with that."""
+        if self._clicked is None:
+            return []
+        joined = np.any([self._shrink(c) > 0 for c in answers if c.logits[self._clicked] > 0], 0)
+        return [(self._shrink(c) > 0) & ~joined for c in answers if c.logits[self._clicked] <= 0]
+
+    def _count_another(self, candidate: Candidate) -> int:
+        """Return the area of a stranger that is most of a clicked mask, as a person is of one with their mug; or 0."""
+        if self._clicked is None or candidate.logits[self._clicked] <= 0:
+            return 0
+        mask = self._shrink(candidate) > 0
+        area = max((int(np.count_nonzero(stranger & mask)) for stranger in self._strangers), default=0)
+        return area if 2 * area > np.count_nonzero(mask) else 0
 
     def _shrink(self, candidate: Candidate) -> Logits:
         return candidate.logits[:: self._step, :: self._step]
