@@ -50,7 +50,7 @@ def run(arguments: argparse.Namespace) -> int:
     head = f"{'object':>{width}}  {'from':>8}  {'to':>8}  {'frames':>6}  {'area':>6}  {'best frame':>10}"
     lines = [
         f"{obj.title:>{width}}  {obj.start:>6.1f} s  {obj.end:>6.1f} s  {obj.frames:>6}  {100 * obj.area:>4.1f} %  "
-        f"{obj.best_frame:>10}"
+        f"{obj.best_frame:>10}{f'  held by {obj.holder}' if obj.holder else ''}"
         for obj in objects
     ]
     text = "\n".join([head, *lines]) if lines else "no object was found"

@@ -16,6 +16,7 @@ _GRID = 6  # pixels between the points of the camera's motion; with the few of `
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
 _MARGIN = 0.15  # around a mask, as a fraction of the square root of its area, into which its flow spills
 _TEXTURED = 0.1  # fraction of an area whose flow counts
+_MIN_APPEARED = 0.4  # fraction of a newcomer that the flow cannot explain; the rest is like the wall behind
 _MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
@@ -34,6 +35,17 @@ def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
     aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
     speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
+
+
+def has_appeared(link: Correspondence, mask: Mask) -> bool:
+    """Whether the place of a mask of any size was in view in the link's other frame, and looked different there."""
+    flow, confidence, _ = link
+    inside = resize_map(mask.astype(np.float32), *confidence.shape) > 0.5
+    if not inside.any() or inside.all():
+        return False
+    sources = pixel_grid(*confidence.shape)[inside] + np.median(flow[~inside], 0)
+    was_in_view = ((sources > -1) & (sources < confidence.shape[::-1])).all(1)
+    return bool((was_in_view & (confidence[inside] < 0.5)).mean() > _MIN_APPEARED)
 
 
 def measure_motion_against_surroundings(link: Correspondence, mask: Mask) -> tuple[float, float]:

@@ -65,6 +65,7 @@ class TrackedObject:
     # bounding box in the best frame as (x, y, width, height), fractions of the frame
     box: tuple[float, float, float, float]
     name: str | None = None  # such as "person", if the detector has found the object; see `isomer.options.object_names`
+    holder: int | None = None  # ID of the object that holds, wears or rides it, if it is kept only for that
 
     @property
     def title(self) -> str:
@@ -82,7 +83,9 @@ class TrackedObject:
             raise ValueError('"number" of an object must be 1 to 255')
         if (name := content.get("category")) is not None and name not in CATEGORY_IDS:
             raise ValueError('"category" of an object must be one that isomer models detr lists')
-        content = {**content, "category": name}
+        if (holder := content.get("holder")) is not None and holder not in range(1, 256):
+            raise ValueError('"holder" of an object must be 1 to 255')
+        content = {**content, "category": name, "holder": holder}
         values = {field.name: content[_KEYS.get(field.name, field.name)] for field in fields(cls)}
         x, y, width, height = map(float, content["box"])
         spans = tuple((int(first), int(last)) for first, last in content["spans"])
@@ -182,7 +185,8 @@ def update_object(
     best = position_by_index[obj.best_frame]
     if best not in visible:
         best = max(visible, key=lambda position: (changed_areas.get(position, 0), -abs(position - best)))
-    return replace(describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id), name=obj.name)
+    described = describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id)
+    return replace(described, name=obj.name, holder=obj.holder)
 
 
 def _find_spans(positions: Collection[int]) -> Iterator[tuple[int, int]]:

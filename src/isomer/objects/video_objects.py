@@ -29,13 +29,15 @@ class VideoObjects:
     def __init__(self, objects: Sequence[TrackedObject], frame_times: Sequence[FrameTime], labels: MapSequence) -> None:
         self.objects, self.frame_times, self.labels = objects, frame_times, labels
 
-    def select(self, keep: Sequence[str | int], drop: Sequence[str | int]) -> set[int] | None:
-        """Return the IDs of the selected objects, or None if there is no selection; see `VideoOptions.keep`."""
+    def select(self, keep: Sequence[str | int], drop: Sequence[str | int], *, hides: bool = False) -> set[int] | None:
+        """Return the IDs of the selected objects, or None if there is no selection; see `VideoOptions.keep`.
+
+        Held things go with their holder. If the selection `hides`, they are not dropped with it: one may be a child.
+        """
         if not keep and not drop:
             return None
-        all_ids = {obj.id for obj in self.objects}
-        kept = set().union(*(self._find("keep", str(value)) for value in keep)) if keep else all_ids
-        return kept - set().union(*(self._find("drop", str(value)) for value in drop))
+        kept, dropped = self._find_all("keep", keep or ["all"]), self._find_all("drop", drop)
+        return self._add_things(kept) - (dropped if hides else self._add_things(dropped))
 
     def add_labels(
         self, frames: Iterable[SegmentedFrame], threshold: float, selected: Collection[int] | None = None
@@ -79,6 +81,12 @@ class VideoObjects:
         is_near = _distance_to_objects(labels)[row, column] <= 2 * _MAX_DISTANCE
         return int(extend_labels(labels)[row, column]) if is_near else 0
 
+    def _add_things(self, ids: set[int]) -> set[int]:
+        return ids | {obj.id for obj in self.objects if obj.holder in ids}
+
+    def _find_all(self, argument: str, values: Sequence[str | int]) -> set[int]:
+        return set().union(*(self._find(argument, str(value)) for value in values))
+
     def _find(self, argument: str, text: str) -> set[int]:
         """Return the IDs of the objects that one value of `keep` or `drop` selects."""
         selector = parse_selector(text)
@@ -121,12 +129,15 @@ class VideoObjects:
             raise ArgumentError(argument, text, f"{problem}; isomer objects lists them")
         return object_id
 
+    def _is_held(self, thing: TrackedObject) -> bool:
+        return any(obj.id == thing.holder != thing.id for obj in self.objects)
+
     def _find_central(self) -> int:
         """Return the ID of the object that is nearest to the center of the frame, of those visible for long enough."""
-        distances: dict[int, list[float]] = {obj.id: [] for obj in self.objects}
+        distances: dict[int, list[float]] = {obj.id: [] for obj in self.objects if not self._is_held(obj)}
         for labels in self.labels:
             height, width = labels.shape
-            for object_id in object_ids(labels):
+            for object_id in distances.keys() & object_ids(labels):
                 y, x = (np.mean(coordinates) for coordinates in np.nonzero(labels == object_id))
                 distances[object_id].append(float(np.hypot(x / width - 0.5, y / height - 0.5)))
         longest = max(map(len, distances.values()))

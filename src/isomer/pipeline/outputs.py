@@ -87,7 +87,7 @@ def _select_objects(results: Results, options: VideoOptions) -> set[int] | None:
     objects = results.objects
     has_names = options.hides_objects and list_names(options.keep)
     unnamed = [obj.id for obj in objects.objects if not obj.name] if has_names else []
-    return objects.select([*options.keep, *unnamed], options.drop)
+    return objects.select([*options.keep, *unnamed], options.drop, hides=options.hides_objects)
 
 
 def read_results(

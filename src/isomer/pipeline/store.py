@@ -121,13 +121,15 @@ def fill_results(
 
 def _store_tracked_objects(stream: Iterable[FrameMaps], results: Results) -> None:
     """Store the objects and the cuts of maps that have the tracker's IDs."""
-    cuts, names = [], dict[int, str]()
+    cuts, names, holders = [], dict[int, str](), dict[int, int]()
     with Spool(np.uint8) as labels:
         for position, maps in enumerate(stream):
             labels.append(maps.to_labels(results.threshold))
             cuts += [position] if position and maps.starts_shot else []
             names |= maps.names
-        objects = [replace(obj, name=names.get(obj.id)) for obj in objects_in(labels, results.frame_times)]
+            holders |= maps.holders
+        objects = objects_in(labels, results.frame_times)
+        objects = [replace(obj, name=names.get(obj.id), holder=holders.get(obj.id)) for obj in objects]
         results.set_objects(VideoObjects(objects, results.frame_times, labels), cuts)
 
 

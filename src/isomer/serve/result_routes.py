@@ -44,6 +44,7 @@ class ListedObject(BaseModel):
 
     number: int
     category: str | None = None  # its name, if the detector has found it
+    holder: int | None = None  # ID of the object that holds, wears or rides it
     frames: int
     start: float
     end: float

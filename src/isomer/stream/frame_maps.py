@@ -24,6 +24,7 @@ class FrameMaps(NamedTuple):
         owners: ID of the most likely object at every pixel, uint8 [h, w] of `tracking_size`. Only the tracker sets it,
             if all objects were requested; without it, objects get their IDs from the regions of the map and the flow.
         names: Names that the detector has given to objects so far, by ID.
+        holders: ID of the object that holds, wears or rides a thing, by the ID of the thing.
         flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
     """
 
@@ -33,6 +34,7 @@ class FrameMaps(NamedTuple):
     starts_shot: bool = False
     owners: LabelMap | None = None
     names: Mapping[int, str] = {}
+    holders: Mapping[int, int] = {}
     flow: Flow | None = None
 
     def to_labels(self, threshold: float) -> LabelMap:

@@ -5,6 +5,7 @@ Frames wait for a bounded time, in which a new object is confirmed, outlined whe
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import pairwise
@@ -180,6 +181,11 @@ class _ShotTracking:
         if keeps_last:
             self._update(is_end=True)
             yield self._hand_over([[position] for _ in self._groups])
+        if self._groups[-1].is_overfull:  # bystanders take those that the main objects have no room for
+            remedy = "select them by their name, such as person, or use the quality fast"
+            warnings.warn(
+                f"more objects at a time than the tracker takes, so some are left out; {remedy}", stacklevel=2
+            )
 
     def _is_due(self, position: int) -> bool:
         """Whether one of the stream's key frames becomes one of the tracker."""
@@ -270,4 +276,4 @@ class _ShotTracking:
         areas = [max(np.count_nonzero(logits > 0) for logits in track.logits.values()) for track in visible]
         ranks = np.argsort(np.argsort(areas)).tolist()
         owners = dict(zip(visible, map(Owner, ids, ranks), strict=True))
-        return interval._replace(owners=owners, names=self._identities.names)
+        return interval._replace(owners=owners, names=self._identities.names, holders=self._identities.holders)

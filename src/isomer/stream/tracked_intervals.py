@@ -36,6 +36,7 @@ class Interval(NamedTuple):
         starts_shot: Whether its first frame is the first of a shot.
         owners: The visible objects; None if no IDs are needed.
         names: Names of objects by ID.
+        holders: See `FrameMaps.holders`.
     """
 
     frames: HeldFrames
@@ -43,6 +44,7 @@ class Interval(NamedTuple):
     starts_shot: bool
     owners: Mapping[Track, Owner] | None = None
     names: Mapping[int, str] = {}
+    holders: Mapping[int, int] = {}
 
     @classmethod
     def create_empty(cls, frame: Frame, starts_shot: bool, has_objects: bool) -> Interval:
@@ -68,7 +70,7 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
             values = probability_to_uint8(main.united + bystanders[0].united)
         frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
         owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
-        maps.append(FrameMaps(frame, values, main_values, starts_shot, owners, interval.names))
+        maps.append(FrameMaps(frame, values, main_values, starts_shot, owners, interval.names, interval.holders))
     return maps
 
 

@@ -6,12 +6,14 @@ from collections import OrderedDict
 from collections.abc import Callable, Sequence
 from functools import cache, partial
 
+import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Logits, Mask, Probability
+from isomer.masks import Logits, Mask, Probability, find_outline
 from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
@@ -28,6 +30,8 @@ LAST_LOGITS = -2, 4
 """Limits of an object's last logits in its next ones; SAM 2 loses parts more often than it invents them."""
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
 _MIN_GAIN = 2  # times by which a close-up of a find has to be smaller than the frame to be worth a second look
+_MIN_CONTRAST, _ACROSS = 3, np.ones((5, 5), np.uint8)  # gray levels by which the sides of a visible outline differ
+_MIN_SHOWN = 0.15  # fraction of an object's outline that is visible; the letters of a title may cross a little of it
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
 
 
@@ -81,6 +85,15 @@ class KeyFrameTracker:
             self._close_ups.popitem(last=False)
         return close_up
 
+    def find_close_up(self, position: int, around: Mask) -> CloseUp:
+        """Return a known close-up of a frame that has a mask and is not much too large, or else a new one."""
+        limit = _MAX_EXCESS * _measure_area(place_window(around))
+        for (known, window), close_up in self._close_ups.items():
+            fits = known == position and _measure_area(window) <= limit
+            if fits and around.any() and not close_up.cuts_off(around):
+                return close_up
+        return self.close_up(position, around)
+
     def forget_before(self, position: int) -> None:
         """Free the features of earlier frames."""
         self._close_ups = OrderedDict(item for item in self._close_ups.items() if item[0][0] >= position)
@@ -112,7 +125,8 @@ class KeyFrameTracker:
         check_stop()
         if not tracks or is_blank(self.frames.frame(target).decoded):
             return
-        (flow, confidence, _), nothing = self.frames.link(target, source), np.zeros(self.frames.map_shape(target), bool)
+        flow, confidence, (gray, _) = self.frames.link(target, source)
+        nothing = np.zeros(self.frames.map_shape(target), bool)
         carried = {track: carry_map(track.logits[source], flow) for track in tracks if source in track.logits}
         expected = [carried[track] > 0 if track in carried else nothing for track in tracks]
         count = self._memories if beyond is None else max(self._memories, 2)
@@ -121,7 +135,7 @@ class KeyFrameTracker:
         ]
 
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
-        close_up = (is_known and self._recall_close_up(target, area)) or self.close_up(target, area)
+        close_up = (self.find_close_up if is_known else self.close_up)(target, area)
         proposals = close_up.find_all(sought)
         is_sought = not area.any() or close_up.window != WHOLE_FRAME  # if it ends in the whole frame
         for is_last_try in False, True:  # first a wider close-up, then the whole frame
@@ -139,7 +153,7 @@ class KeyFrameTracker:
                 close_up, proposals = closer, again
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
-            if proposal and (proposal.logits > 0).any():
+            if proposal and _stands_out(proposal.logits, gray):
                 logits = proposal.logits
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
                     logits = logits + inertia * carried[track].clip(*LAST_LOGITS)
@@ -228,14 +242,14 @@ class KeyFrameTracker:
             if len(ends) < 2 and not any(self.continues(track, known, middle) for known in ends):
                 track.remove(middle)
 
-    def _recall_close_up(self, position: int, around: Mask) -> CloseUp | None:
-        """Return a known close-up of a frame that has a mask and is not much too large, or None."""
-        limit = _MAX_EXCESS * _measure_area(place_window(around))
-        for (known, window), close_up in self._close_ups.items():
-            fits = known == position and _measure_area(window) <= limit
-            if fits and around.any() and not close_up.cuts_off(around):
-                return close_up
-        return None
+
+def _stands_out(logits: Logits, gray: NDArray[np.uint8]) -> bool:
+    """Whether the picture shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
+    mask = resize_map(logits, *gray.shape) > 0
+    if not (outline := find_outline(mask) > 0).any():  # it is tiny, or fills the frame
+        return bool((logits > 0).any())
+    contrast = cv2.morphologyEx(gray, cv2.MORPH_GRADIENT, _ACROSS)
+    return coverage(contrast > _MIN_CONTRAST, outline) > _MIN_SHOWN
 
 
 def _unite_proposals(proposals: Sequence[Proposal | None], nothing: Mask) -> Mask:

@@ -134,8 +134,13 @@ class NamedObjects:
 
     def _regroup(self, track: Track, choice: Choice) -> None:
         """Make a thing a main object once the votes support it, and a bystander once they have left it."""
-        support = self._main.measure_support(track)
-        if choice.role is Role.MAIN or support is None or TRACKING.lost_support <= support < TRACKING.min_support:
+        support = self._main.gather(track).support
+        if (
+            track.holder
+            or choice.role is Role.MAIN
+            or support is None
+            or TRACKING.lost_support <= support < TRACKING.min_support
+        ):
             return
         group = self._main if support >= TRACKING.min_support else self._groups[-1]
         if track not in group.tracks:

@@ -26,13 +26,20 @@ class Track:
         logits: Its logits by position, in the key frames in which it is visible. An array never changes.
         memories: For those frames, except that of a reference, functions that return the memory. Many are never read.
         name: What the detector has called it, `CLICKED`, or None if only the votes begin and end it.
+        holder: The object that holds, wears or rides it, if it is kept only for that.
     """
 
     references: list[Memory]
     logits: dict[int, Logits]
     memories: dict[int, Callable[[], Memory]] = field(default_factory=dict)
     name: str | None = None
+    holder: Track | None = None
     _maps: dict[int, tuple[Logits, Probability]] = field(default_factory=dict, repr=False)
+
+    @property
+    def may_hold(self) -> bool:
+        """Whether it brings its things along. A clicked object and a named cup do not: they would bring a hand."""
+        return not self.holder and self.name in (None, "person")
 
     def read_masks(self, positions: Iterable[int]) -> dict[int, Mask]:
         """Return its masks by position, in those of some key frames in which it is visible."""
@@ -59,6 +66,10 @@ class Track:
     def remove(self, position: int) -> None:
         """Take it out of a key frame."""
         self.forget(lambda other: other == position)
+
+    def keep_until(self, position: int) -> None:
+        """Take it out of the later key frames."""
+        self.forget(lambda other: other > position)
 
     def forget(self, is_needless: Callable[[int], bool]) -> None:
         """Remove what it has at some positions."""

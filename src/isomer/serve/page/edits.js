@@ -143,7 +143,7 @@ export class Edits {
 
   #choose(id, isDropped) {
     const step = { dropped: this.dropped };
-    const except = this.dropped?.except;
+    const except = this.objects.find(id)?.holder ? undefined : this.dropped?.except; // a held thing would come along
     const others = (except ?? this.objects.findDropped(this.dropped)).filter((other) => other !== id);
     if (except) this.dropped = { except: isDropped ? others : [...others, id] };
     else this.dropped = isDropped ? [...others, id] : others;

@@ -24,7 +24,8 @@ export class ObjectList {
   /** Return the IDs of the objects that a choice leaves out: its own, all but those `except`, or for null the bystanders. */
   findDropped(dropped) {
     if (Array.isArray(dropped)) return dropped;
-    return this.objects.filter((object) => !(dropped?.except.includes(object.number) ?? object.is_shown)).map(({ number }) => number);
+    const isKept = ({ number, holder, is_shown }) => dropped?.except.some((id) => id === number || id === holder) ?? is_shown;
+    return this.objects.filter((object) => !isKept(object)).map(({ number }) => number);
   }
 
   /** Return a choice as parameters of a request; results with separate objects have bystanders unless these name them. */

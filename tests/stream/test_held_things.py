@@ -1,0 +1,159 @@
+"""Which objects the tracker takes beside those that the votes plainly show, with stand-ins that know boxes by color."""
+
+import json
+import warnings
+from dataclasses import replace
+from unittest.mock import patch
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+
+from isomer import Segmenter
+from isomer.masks import iou
+from isomer.objects.tracked_object import FrameTime, TrackedObject, add_object
+from isomer.objects.video_objects import VideoObjects
+from isomer.stream.loop import MapTask
+
+
+class RedBackend(ColorBackend):
+    """Shows only what is red, as the main network shows a player without the racket."""
+
+    def start(self, frames, flows):
+        maps = super().start(frames, flows)() * (frames.argmax(-1) == 0)
+        return lambda: maps
+
+
+def segment(images, backend, *arguments, **options):
+    return list(Segmenter(backend=backend, tracking=448, detail=0, edges="map", **options)(images, *arguments))
+
+
+def render(boxes, length):
+    frames, truths = zip(*render_boxes(boxes, length), strict=True)
+    return [frame.image for frame in frames], truths
+
+
+def measure_kept(frames, truths, object_id):
+    """Return for each frame the fraction of an object that its mask has."""
+    pairs = zip(frames, truths, strict=True)
+    return np.array([frame.mask()[truth == object_id].mean() for frame, truth in pairs if (truth == object_id).any()])
+
+
+PLAYER = MovingBox(RED, (60, 100), lambda n: (20 + 2 * n, 50))
+RACKET = MovingBox(BLUE, (36, 24), lambda n: (80 + 2 * n, 70))
+
+
+def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(color_sam):
+    images, truths = render([PLAYER, RACKET], 70)
+    frames = segment(images, RedBackend(), 0.5)
+    assert measure_kept(frames, truths, 2).mean() > 0.9
+    for frame, truth in zip(frames[::23], truths[::23], strict=True):
+        assert min(iou(frame.labels == object_id, truth == object_id) for object_id in (1, 2)) > 0.7
+    stream = Segmenter(backend=RedBackend(), tracking=448, detail=0)._stream
+    assert list(stream.draw_maps(images, MapTask(has_objects=True)))[-1].holders == {2: 1}
+
+
+@pytest.mark.parametrize(
+    ("selection", "kept"),
+    [({"keep": [1]}, [1, 2]), ({"drop": [2]}, [1]), ({"keep": [2]}, [2]), ({"keep": ["center"]}, [1, 2])],
+)
+def test_a_thing_goes_with_its_holder_unless_it_is_dropped(color_sam, selection, kept):
+    images, truths = render([PLAYER, RACKET], 50)
+    frames = segment(images, RedBackend(), **selection)
+    assert [n for n in (1, 2) if measure_kept(frames, truths, n).mean() > 0.5] == kept
+
+
+def test_what_the_one_exempt_person_holds_is_hidden_because_it_may_be_a_child():
+    person, child = (add_object(n, FrameTime(0, 0.0)) for n in (1, 2))
+    objects = VideoObjects([person, replace(child, holder=1)], [FrameTime(0, 0.0)], [])
+    assert objects.select(["all"], [1]) == set()
+    assert objects.select(["all"], [1], hides=True) == {2}
+
+
+def test_a_stored_thing_keeps_its_holder():
+    thing = replace(add_object(2, FrameTime(0, 0.0)), holder=1)
+    assert TrackedObject.from_dict(json.loads(json.dumps(thing.to_dict()))) == thing
+    with pytest.raises(ValueError, match="holder"):
+        TrackedObject.from_dict(thing.to_dict() | {"holder": "1"})
+
+
+def test_what_somebody_only_passes_is_not_taken_along(color_sam):
+    images, truths = render([MovingBox(BLUE, (200, 20), lambda n: (30, 150)), PLAYER], 70)
+    assert measure_kept(segment(images, RedBackend()), truths, 1).max() < 0.1
+
+
+def test_a_shadow_is_not_taken_along(color_sam):
+    images, _ = render([PLAYER], 70)
+    for n, image in enumerate(images):
+        image[150:166, 42 + 2 * n : 58 + 2 * n] //= 2
+    frames = segment(images, RedBackend())
+    assert not any(frame.mask()[156:166].any() for frame in frames)
+
+
+def test_a_thing_that_is_put_down_ends(color_sam):
+    walker = MovingBox(RED, (60, 100), lambda n: (250 - 3 * n // 2, 50))
+    bag = MovingBox(BLUE, (30, 30), lambda n: (220 - 3 * min(n, 60) // 2, 20))
+    images, truths = render([bag, walker], 165)
+    kept = measure_kept(segment(images, RedBackend()), truths, 1)
+    assert kept[:55].mean() > 0.9
+    assert kept[-10:].max() < 0.1
+
+
+def test_a_guest_who_is_suddenly_there_and_sits_still_is_kept(color_sam):
+    guest = MovingBox(BLUE, (60, 80), lambda n: (220, 60) if n >= 70 else None)
+    images, truths = render([MovingBox(RED, (70, 90), lambda n: (40 + n % 2, 50)), guest], 170)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = segment(images, ColorBackend())
+    assert measure_kept(frames, truths, 2)[4:].min() > 0.8
+    assert not any(frame.mask()[:, 200:].any() for frame in frames[:60])
+
+
+@pytest.mark.parametrize(
+    ("size", "step", "vote", "is_kept"),
+    [((36, 40), 0, 0.95, False), ((36, 40), 1, 0.95, True), ((80, 90), 0, 0.95, True), ((36, 40), 0, 1, True)],
+    ids=["portrait", "stirs", "large", "certain"],
+)
+def test_only_a_small_doubtful_thing_that_is_as_still_as_a_picture_is_left_out(color_sam, size, step, vote, is_kept):
+    class Doubting(ColorBackend):
+        def start(self, frames, flows):
+            maps = np.minimum(super().start(frames, flows)(), np.float32(vote))
+            return lambda: maps
+
+    boxes = [MovingBox(RED, (80, 100), lambda n: (30 + n, 40)), MovingBox(BLUE, size, lambda n: (220, 40 + step * n))]
+    images, truths = render(boxes, 14)
+    assert set(measure_kept(segment(images, Doubting()), truths, 2) > 0.5) == {is_kept}
+
+
+def test_an_object_that_has_faded_out_is_gone_although_sam_remembers_it(color_sam):
+    images, _ = render([MovingBox(RED, (70, 90), lambda n: (100 + min(n, 50) // 2, 50))], 130)
+    title = np.full_like(images[0], 240)
+    title[170:180, 40:280:8] = 0
+    shares = np.clip((np.arange(130) - 55) / 20, 0, 1)
+    images = [np.uint8((1 - share) * image + share * title) for share, image in zip(shares, images, strict=True)]
+    attend = color_sam.attend
+
+    def draw_from_memory(features, references, *recent):
+        found = attend(features, references, *recent)
+        return found if found.coarse.any() else found._replace(coarse=(recent or references)[0].cells)
+
+    with (
+        patch.object(color_sam, "attend", draw_from_memory),
+        patch("isomer.flow.cuts._shows_the_same", return_value=True),
+    ):
+        frames = segment(images, ColorBackend())
+    assert frames[50].mask().sum() > 5000
+    assert not any(frame.mask().any() for frame in frames[100:])
+
+
+@pytest.mark.parametrize(("count", "warns"), [(6, False), (8, True)])
+def test_more_objects_than_are_kept_give_a_warning(color_sam, count, warns):
+    boxes = [MovingBox(RED, (44, 56), lambda n, k=k: (12 + 76 * (k % 4) + n, 20 + 90 * (k // 4))) for k in range(count)]
+    attend = color_sam.attend
+
+    def find_only_itself(features, references, *recent):
+        return attend(features, references)._replace(coarse=references[0].cells)
+
+    with patch.object(color_sam, "attend", find_only_itself), warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        segment(render(boxes, 4)[0], ColorBackend())
+    assert any("more objects at a time" in str(warning.message) for warning in caught) == warns
