@@ -10,6 +10,7 @@ the limits on processor time are checked too, as the set `time`. The exit code i
 from __future__ import annotations
 
 import argparse
+import math
 import shlex
 import shutil
 import sys
@@ -38,7 +39,7 @@ QUALITIES = {
 
 FLOORS = {
     "default": {
-        "whole": {"J": 94.8, "flawed": 18, "pops": 2.7},
+        "whole": {"J": 94.8, "flawed": 18, "pops": 2.7, "held": 72, "hazy": 11.9},
         "everyday": {"J": 93.7},
         "davis-dev": {"J&F": 89.0},
         "davis-train": {"J&F": 87.4},
@@ -66,7 +67,7 @@ TIME_LIMITS = {
 """Processor time as a multiple of that of 0.5.0, by quality and job. The presenter is in HD, over a photograph."""
 
 _FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
-_HIGHER_IS_BETTER = ("J", "J&F")
+_HIGHER_IS_BETTER = ("J", "J&F", "held")
 _TOLERANCE, _FLAWED_TOLERANCE = 0.5, 3.0  # points
 _PRESENTER_FRAMES, _PRESENTER_PAIRS = 288, 3
 _PATHS = {"davis-train": "video/davis-train", "presenter": "everyday/talk-plants.mp4"}  # in DATA, if not the name
@@ -90,12 +91,14 @@ class Check(NamedTuple):
 
 
 def score_whole(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
-    """Return the scores of `whole.py`."""
-    scores = []
+    """Return the scores of `whole.py`; *held* needs the file `held.tsv` beside the videos."""
+    scores, hazy = [], []
     for video in whole.find_videos(folder):
         whole.segment(video, outputs / video.stem, options)
         scores.append(whole.score(video, outputs / video.stem)[0])
-    return dict(zip(("J", "flawed", "pops"), whole.average(scores), strict=True))
+        hazy.append(whole.measure_haze(video, outputs / video.stem))
+    held = whole.score_held(folder / "held.tsv", outputs) if (folder / "held.tsv").exists() else math.nan
+    return dict(zip(("J", "flawed", "pops"), whole.average(scores), strict=True)) | {"held": held, "hazy": fmean(hazy)}
 
 
 def score_everyday(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:

@@ -20,6 +20,7 @@ blue and extra or new ones in red.
 from __future__ import annotations
 
 import argparse
+import csv
 import json
 import shlex
 import sys
@@ -43,6 +44,8 @@ Image = NDArray[Any]
 Mask = NDArray[np.bool_]
 
 _FLAW, _POP = 0.015, 0.01  # diameter of the disk that a flaw and a pop hold, as a fraction of the diagonal
+_HAZE = 0.02  # the same for a half-transparent patch
+_NEAR = 2  # pixels by which a mask may miss a point on a held thing
 _MAX_CHANGE = 10  # gray levels by which a pixel differs from its source in the frame before, if it has not changed
 _MAX_CLEAN_POPS = 1.0  # percent of the frames
 _WORST_FRAMES = 3  # of each video on the sheet
@@ -175,6 +178,24 @@ def score(video: Path, mattes: Path) -> tuple[Scores, Image]:
         for kind, difference in shown
     ]
     return scores, _label(np.hstack([_pad(tile, _TILE[0]) for tile in tiles]), video.stem, line=2)
+
+
+def measure_haze(video: Path, mattes: Path) -> float:
+    """Return the percentage of frames with a half-transparent patch that is thicker than most hair and motion blur."""
+    alphas = map(read_gray, find_mattes(video, mattes))
+    return 100 * fmean(measure_thickness((alpha > 12) & (alpha < 230)) > _HAZE for alpha in alphas)
+
+
+def score_held(points: Path, mattes: Path) -> float:
+    """Return the percentage of right points, averaged over the things; `mattes` has a folder for each video."""
+    things: dict[tuple[str, str], list[bool]] = {}
+    for point in csv.DictReader(points.read_text().splitlines(), delimiter="\t"):
+        x, y = int(point["x"]), int(point["y"])
+        mask = read_gray(mattes / point["video"] / f"{int(point['frame']):05d}.png") > 127
+        is_near = mask[max(y - _NEAR, 0) : y + _NEAR + 1, max(x - _NEAR, 0) : x + _NEAR + 1].any()
+        is_right = is_near if point["keep"] == "1" else not mask[y, x]
+        things.setdefault((point["video"], point["what"]), []).append(bool(is_right))
+    return 100 * fmean(map(fmean, things.values()))
 
 
 def average(scores: Sequence[Scores]) -> Scores:

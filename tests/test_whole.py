@@ -37,6 +37,7 @@ def write_video(folder: Path, step: int = 0) -> Path:
     for index in (0, 5):
         left = 40 + step * index
         cv2.imwrite(str(folder / "box" / f"{index:05}.png"), box(left) | (box(left + 100, 20) & 128))
+    (folder / "held.tsv").write_text("video\tframe\tx\ty\tkeep\twhat\nbox\t0\t90\t100\t1\tbag\n")
     return folder / "box.mp4"
 
 
@@ -174,6 +175,16 @@ def test_a_broken_floor_sets_the_exit_code(tmp_path, capsys, width, code, verdic
 )
 def test_a_floor_has_a_direction_and_a_tolerance(measure, value, is_broken) -> None:
     assert floors.Check("default", "whole", measure, value, 50.1, 0.5).is_broken == is_broken
+
+
+def test_held_counts_each_thing_once_and_hazy_only_thick_patches(tmp_path) -> None:
+    video, thin, thick = write_video(tmp_path / "whole"), box(40) | (box(140, 4) & 128), box(40) | (box(140, 20) & 128)
+    mattes = write_mattes(tmp_path / "mattes" / "box", [box(40)] * 7 + [thin] * 3 + [thick])
+    points = [(141, 1, "bag"), (143, 1, "bag"), (60, 1, "bag"), (70, 1, "bag"), (90, 0, "road")]
+    rows = "".join(f"box\t0\t{x}\t100\t{keep}\t{what}\n" for x, keep, what in points)
+    (tmp_path / "held.tsv").write_text("video\tframe\tx\ty\tkeep\twhat\n" + rows)
+    assert whole.score_held(tmp_path / "held.tsv", mattes.parent) == (75 + 0) / 2
+    assert whole.measure_haze(video, mattes) == pytest.approx(100 / FRAMES)
 
 
 def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, monkeypatch, capsys) -> None:
