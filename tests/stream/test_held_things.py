@@ -145,6 +145,13 @@ def test_an_object_that_has_faded_out_is_gone_although_sam_remembers_it(color_sa
     assert not any(frame.mask().any() for frame in frames[100:])
 
 
+def test_an_object_that_differs_only_in_its_color_has_not_faded(color_sam):
+    images = [np.full((192, 320, 3), 82, np.uint8) for _ in range(14)]
+    for n, image in enumerate(images):
+        image[50:140, 100 + n // 4 : 170 + n // 4], image[170:180, 40:280] = RED, 255  # red is as bright as that gray
+    assert all(frame.mask()[60:130, 110:160].all() for frame in segment(images, ColorBackend()))
+
+
 @pytest.mark.parametrize(("count", "warns"), [(6, False), (8, True)])
 def test_more_objects_than_are_kept_give_a_warning(color_sam, count, warns):
     boxes = [MovingBox(RED, (44, 56), lambda n, k=k: (12 + 76 * (k % 4) + n, 20 + 90 * (k // 4))) for k in range(count)]

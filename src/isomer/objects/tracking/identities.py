@@ -45,11 +45,10 @@ class Identities:
         for track, (position, mask) in sorted(new.items(), key=_rank):
             colors = normalize_counts(count_colors(quantize_colors(read_image(position), mask.shape)[mask]))
             object_id = self._ids[track] = self._find_id(colors, track.name, is_thing=track.holder is not None)
-            if track.holder in self._ids:
-                self.holders = self.holders | {object_id: self._ids[track.holder]}
             self._colors.pop(object_id, None)
             self._colors[object_id] = colors
         self.names = self.names | {self._ids[track]: track.name for track in visible if track.name}
+        self.holders = self.holders | {self._ids[t]: self._ids[t.holder] for t in visible if t.holder in self._ids}
         return [self._ids[track] for track in visible]
 
     def _find_id(self, colors: ColorHistogram, name: str | None, is_thing: bool) -> int:

@@ -30,7 +30,7 @@ LAST_LOGITS = -2, 4
 """Limits of an object's last logits in its next ones; SAM 2 loses parts more often than it invents them."""
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
 _MIN_GAIN = 2  # times by which a close-up of a find has to be smaller than the frame to be worth a second look
-_MIN_CONTRAST, _ACROSS = 3, np.ones((5, 5), np.uint8)  # gray levels by which the sides of a visible outline differ
+_MIN_CONTRAST, _ACROSS = 3, np.ones((5, 5), np.uint8)  # levels by which the sides of a visible outline differ
 _MIN_SHOWN = 0.15  # fraction of an object's outline that is visible; the letters of a title may cross a little of it
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
 
@@ -153,7 +153,7 @@ class KeyFrameTracker:
                 close_up, proposals = closer, again
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
-            if proposal and _stands_out(proposal.logits, gray):
+            if proposal and self._is_shown(proposal.logits, target, gray):
                 logits = proposal.logits
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
                     logits = logits + inertia * carried[track].clip(*LAST_LOGITS)
@@ -233,6 +233,13 @@ class KeyFrameTracker:
         start, end = sorted((one, other))
         return measure_gap(self.frames, start, end, self.unite(tracks, start), self.unite(tracks, end)) if tracks else 0
 
+    def _is_shown(self, logits: Logits, position: int, gray: NDArray[np.uint8]) -> bool:
+        """Whether a frame shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
+        if _stands_out(logits, gray):  # which decides nearly always, in less time
+            return True
+        colors = self.frames.frame(position).decoded.resize((gray.shape[1], gray.shape[0]))
+        return any(_stands_out(logits, np.ascontiguousarray(colors[..., channel])) for channel in range(3))
+
     def _remove_strays(self, tracks: Sequence[Track], start: int, middle: int, end: int) -> None:
         """Keep who comes or goes only on their way: before they enter, SAM 2 may find something that is like them."""
         if any(is_blank(self.frames.frame(position).decoded) for position in (start, end)):
@@ -243,12 +250,11 @@ class KeyFrameTracker:
                 track.remove(middle)
 
 
-def _stands_out(logits: Logits, gray: NDArray[np.uint8]) -> bool:
-    """Whether the picture shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
-    mask = resize_map(logits, *gray.shape) > 0
+def _stands_out(logits: Logits, plane: NDArray[np.uint8]) -> bool:
+    mask = resize_map(logits, *plane.shape) > 0
     if not (outline := find_outline(mask) > 0).any():  # it is tiny, or fills the frame
         return bool((logits > 0).any())
-    contrast = cv2.morphologyEx(gray, cv2.MORPH_GRADIENT, _ACROSS)
+    contrast = cv2.morphologyEx(plane, cv2.MORPH_GRADIENT, _ACROSS)
     return coverage(contrast > _MIN_CONTRAST, outline) > _MIN_SHOWN
 
 
