@@ -152,6 +152,13 @@ def test_an_object_that_differs_only_in_its_color_has_not_faded(color_sam):
     assert all(frame.mask()[60:130, 110:160].all() for frame in segment(images, ColorBackend()))
 
 
+def test_a_candidate_whose_jumps_need_further_votes_is_judged_by_those_that_proposed_it(color_sam):
+    images, truths = render([MovingBox(RED, (50, 60), lambda n: (20 + 200 * (n // 4 % 2), 60 + n % 2))], 60)
+    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
+        frames = segment(images, ColorBackend(), key_interval=4)
+    assert measure_kept(frames, truths, 1)[:12:4].min() > 0.8
+
+
 @pytest.mark.parametrize(("count", "warns"), [(6, False), (8, True)])
 def test_more_objects_than_are_kept_give_a_warning(color_sam, count, warns):
     boxes = [MovingBox(RED, (44, 56), lambda n, k=k: (12 + 76 * (k % 4) + n, 20 + 90 * (k // 4))) for k in range(count)]

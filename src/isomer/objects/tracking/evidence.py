@@ -195,7 +195,8 @@ class Evidence:
 
     @cached_property
     def _masks(self) -> dict[int, Mask]:
-        return self.track.read_masks(self.waiting.votes.positions)
+        """Its masks in the frames of the votes. For a candidate, those that came after its proposal do not count."""
+        return self.track.read_masks(self.candidate.free if self.candidate else self.waiting.votes.positions)
 
     @cached_property
     def _moves(self) -> dict[int, bool]:
