@@ -85,6 +85,16 @@ def test_one_changed_bit_is_found(tmp_path: Path, place: int) -> None:
     assert load() == b"new"
 
 
+def test_a_request_outlives_its_stored_network(tmp_path: Path) -> None:
+    pytest.importorskip("openvino")
+    from isomer.runtime.openvino_core import compile_model, ov
+
+    weights, inputs = np.arange(2**18, dtype=np.float32), ov.opset13.parameter([2**18], np.float32)
+    model, settings = ov.Model([ov.opset13.add(inputs, weights)], [inputs]), {"INFERENCE_PRECISION_HINT": "f32"}
+    request = compile_model(lambda: model, (), "cpu", settings, tmp_path / "openvino-0").create_infer_request()
+    np.testing.assert_array_equal(request.infer([weights])[0], 2 * weights)
+
+
 def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     def raise_disk_full(network: str, folder: Path) -> None:
         raise OSError(28, "No space left on device")

@@ -56,16 +56,16 @@ class OpenVINOBackend(Backend):
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
         """See `Backend`. Call it from one thread: OpenVINO's Python binding can deadlock with two."""
+        inputs = [frames, flows]
         with report_lack_of_memory():
             compiled, idle = self._compiled_for(frames.shape)
             request = idle.pop() if idle else compiled.create_infer_request()
-            request.start_async([frames, flows], share_inputs=True)
-        in_use = [frames, flows, compiled]
+            request.start_async(inputs, share_inputs=True)
 
         def result() -> NDArray[np.float32]:
             with report_lack_of_memory():
                 request.wait()
-            in_use.clear()  # OpenVINO used their memory until now
+            inputs.clear()  # OpenVINO used their memory until now
             probabilities = np.array(request.get_output_tensor().data, np.float32)
             idle.append(request)
             return probabilities

@@ -65,7 +65,6 @@ def compile_model(
     """Compile the model that `read` returns for these shapes; one from the cache takes less than half the time.
 
     OpenVINO's own cache is not used: it checks no file, and overwrites those that other processes have mapped.
-    Keep the result for as long as one of its requests runs.
     """
     device = device.upper().replace(":", ".")
     hardware = [core().get_property(device, name) for name in ("FULL_DEVICE_NAME", "OPTIMIZATION_CAPABILITIES")]
@@ -82,9 +81,20 @@ def _read_compiled(file: Path, device: str, settings: dict[str, object]) -> ov.C
     if device != "CPU" or ov.__version__ < _MAPS_FILES:
         return core().import_model(BytesIO(file.read_bytes()), device, settings)
     mapped = ov.Tensor(np.asarray(np.memmap(file, np.uint8, "c")), shared_memory=True)
-    compiled = core().import_model(mapped, device, settings)
-    compiled.mapped_file = mapped  # OpenVINO does not keep it open
-    return compiled
+    return _MappedModel(core().import_model(mapped, device, settings), mapped)
+
+
+class _MappedModel(ov.CompiledModel):  # type: ignore[misc]
+    """A compiled model whose file stays mapped while it or one of its requests lives. OpenVINO does not see to that."""
+
+    def __init__(self, compiled: ov.CompiledModel, mapped: ov.Tensor) -> None:
+        super().__init__(compiled)
+        self._mapped = mapped
+
+    def create_infer_request(self) -> ov.InferRequest:
+        request = super().create_infer_request()
+        request.mapped_file = self._mapped
+        return request
 
 
 def _write_compiled(compiled: ov.CompiledModel, folder: Path) -> None:
