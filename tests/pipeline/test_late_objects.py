@@ -8,6 +8,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from isomer import Segmenter, open_frames, segment_video
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results
+from isomer.pipeline.dataset import predict_dataset
 
 LENGTH = 170
 
@@ -24,7 +25,7 @@ class SlowToSee(ColorBackend):
 
 def write_video(folder, position):
     boxes = [MovingBox(RED, (70, 90), lambda n: (20 + n % 2, 50)), MovingBox(BLUE, (50, 60), position)]
-    folder.mkdir()
+    folder.mkdir(parents=True)
     truths = []
     for frame, truth in render_boxes(boxes, LENGTH):
         cv2.imwrite(str(folder / f"{frame.name}.png"), frame.image[..., ::-1])
@@ -47,6 +48,14 @@ def test_a_file_has_a_late_object_wherever_it_is_in_view(color_sam, tmp_path, en
     assert not any(mask[:, 120:].any() for mask in masks[: max(entry - 2, 0)])
     streamed = [frame.mask() for frame in Segmenter(**OPTIONS)(iter(open_frames(tmp_path / "clip")))]
     assert streamed[50][truths[50]].mean() < 0.1  # without a second reading
+
+
+@pytest.mark.slow
+def test_the_maps_of_a_dataset_have_a_late_object_from_the_start(color_sam, tmp_path):
+    truths = write_video(tmp_path / "data" / "clip", lambda n: (200 + n // 3, 3 * n // 4))
+    [sequence] = predict_dataset(tmp_path / "data", tmp_path / "maps", Segmenter(**OPTIONS), {})
+    masks = [cv2.imread(str(path), 0) > 127 for path in sorted(sequence.folder.iterdir())]
+    assert min(mask[truth].mean() for mask, truth in zip(masks, truths, strict=True) if truth.sum() > 1500) > 0.7
 
 
 @pytest.mark.slow

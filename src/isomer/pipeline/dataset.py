@@ -18,6 +18,7 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import write_frames
 from isomer.options import VideoOptions
 from isomer.options.output_settings import is_same_setting
+from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.segmenter import Segmenter
 from isomer.system.files import atomic_path
 from isomer.system.stored_formats import PREDICTIONS
@@ -115,9 +116,19 @@ def predict_dataset(
         names = {frame.stem for frame in list_images(folder)}
         finished = all(_is_finished(target / f"{frame}.png", source, max_pixels) for frame in names)
         if not finished:
-            with open_output(OUTPUT_FORMATS["probabilities"], target, source) as writer:
-                write_frames(segmenter(SampledFrames(source)), [writer])
+            _predict_sequence(source, target, segmenter)
         yield SequencePrediction(name, target, len(names), finished)
+
+
+def _predict_sequence(source: FrameSource, target: Path, segmenter: Segmenter) -> None:
+    def write(frames: SegmentedFrames) -> None:
+        with open_output(OUTPUT_FORMATS["probabilities"], target, source) as writer:
+            write_frames(frames, [writer])
+
+    if type(segmenter) is Segmenter:
+        segmenter.feed(SampledFrames(source), write)
+    else:  # the call of a subclass may change the maps
+        write(segmenter(SampledFrames(source)))
 
 
 def other_settings(output: Path) -> InputError:

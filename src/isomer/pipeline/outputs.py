@@ -64,7 +64,7 @@ def segment_frames(
     """
     stream = stream or load_stream(options)
     if at or options.needs_ids:
-        yield from _segment_stored(frames, options, stream, at, progress)
+        yield from segment_stored(frames, options, stream, at, progress)
     else:
         yield from _segment_at_once(frames, options, stream, MapTask(), progress)
 
@@ -89,7 +89,7 @@ def segment_to_outputs(
             return write_outputs(frames, _segment_at_once(frames, options, stream, task, progress), outputs, options)
         except LateObjectError:
             _log.info("an object was found late, so the video is read again")
-    return write_outputs(frames, _segment_stored(frames, options, stream, at, progress), outputs, options)
+    return write_outputs(frames, segment_stored(frames, options, stream, at, progress), outputs, options)
 
 
 def _segment_at_once(
@@ -101,9 +101,10 @@ def _segment_at_once(
         )
 
 
-def _segment_stored(
-    frames: Iterable[Frame], options: VideoOptions, stream: Stream, at: Location | None, progress: bool
+def segment_stored(
+    frames: Iterable[Frame], options: VideoOptions, stream: Stream, at: Location | None = None, progress: bool = False
 ) -> SegmentedFrames:
+    """Yield what `segment_frames` does, but always from stored results, in which late objects are traced back."""
     with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
         yield from read_results(frames, results, select_at_points(frames, results, options, at, progress), progress)
 

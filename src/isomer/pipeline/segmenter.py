@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Callable, Generator, Iterator
+from contextlib import closing, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from isomer.errors import InputError
 from isomer.media import SegmentedFrame
 from isomer.options import VideoOptions
 from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
 from isomer.options.option_group import get_options
-from isomer.pipeline.outputs import segment_frames
+from isomer.pipeline.outputs import SegmentedFrames, segment_frames, segment_stored
 from isomer.pipeline.points import Location, check_location
 from isomer.pipeline.store import load_stream
 from isomer.runtime import Runtime
 from isomer.stream.checked_frames import CheckedFrames, open_capture
 from isomer.stream.fork_guard import check_process
-from isomer.stream.loop import MapTask
+from isomer.stream.loop import LateObjectError, MapTask
 from isomer.stream.network_input import NetworkInput
 
 if TYPE_CHECKING:
@@ -26,6 +27,8 @@ if TYPE_CHECKING:
 
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
     from isomer.stream.checked_frames import Frames
+
+_Result = TypeVar("_Result")
 
 
 @show_keywords(SegmenterKeywords)
@@ -77,6 +80,22 @@ class Segmenter:
             check_location(at, options)
         return segment_frames(self._check(frames), options, self._stream, at)
 
+    def feed(self, frames: Frames, write: Callable[[SegmentedFrames], _Result]) -> _Result:
+        """Call a function with the segmented frames of a video, and return what it returns.
+
+        Unlike a call of the segmenter, this traces an object that is found late back to the start of its shot. The
+        frames then end with an error, and the function is called again with all of them, so it has to start afresh.
+
+        Raises:
+            InputError: As for a call; the frames have to be readable several times.
+        """
+        checked, task = self._check(frames), MapTask(stops_if_late=True)
+        if not self._options.needs_ids:
+            with suppress(LateObjectError), closing(self._stream.segment(frames, None, task)) as segmented:
+                return write(segmented)
+        with closing(segment_stored(checked, self._options, self._stream)) as segmented:
+            return write(segmented)
+
     def live(
         self, frames: Frames, object_threshold: float | None = None, *, for_hiding: bool = False
     ) -> Generator[SegmentedFrame, None, None]:
@@ -103,7 +122,7 @@ class Segmenter:
         check_process()
         if isinstance(frames := open_capture(frames), Iterator):
             remedy = "pass a list or isomer.open_frames(path)"
-            raise InputError(f"frames: at, keep, drop and names read them several times; {remedy}")
+            raise InputError(f"frames: at, keep, drop, names and feed read them several times; {remedy}")
         return CheckedFrames(frames)
 
 
