@@ -9,16 +9,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.backdrop import align_neighbors, max_channel
+from isomer.flow.backdrop import align_neighbors
 from isomer.flow.frame_window import FrameWindow
+from isomer.flow.ridges import find_moving_ridges
 from isomer.masks import Mask, find_window
 
 _REACH = 2.0  # of the search, as a multiple of the square root of the object's area, which is the unit below
 _MIN_LENGTH, _MIN_PIXELS = 0.45, 20  # of a clear line, in that unit and in pixels; half of it will do for others
-_RIDGE = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (5, 5))  # does not fit into a thin line
-_NEIGHBORS = np.ones((3, 3), np.uint8)
-_MIN_CONTRAST, _NOISE_FACTOR = 12, 3  # in levels, and as a multiple of the usual difference to the backdrop
-_NEWNESS = 1.3  # contrast of a line, as a multiple of that of the backdrop's lines in its place
 _MAX_BREAK, _MAX_START = 5, 8  # pixels that may be missing in a line, and between a clear one and the object
 _CLEAR, _FAINT = 0.85, 0.6  # fraction of its length on which a line shows
 _FLANK, _MAX_CLUTTER = (5, 10), 0.08  # pixels beside a clear line, and the fraction of them that may look like lines
@@ -52,7 +49,7 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
         return []
     image, inside = frames.frame(position).decoded.resize(mask.shape[::-1])[window], mask[window]
     distance = cv2.distanceTransform((~inside).view(np.uint8), cv2.DIST_L2, 3)
-    ridges = (_find_moving_ridges(image, backdrops, inside) & (distance > 1.5)).view(np.uint8)
+    ridges = (find_moving_ridges(image, backdrops, inside) & (distance > 1.5)).view(np.uint8)
 
     rows, needed = np.flatnonzero(inside.any(1)), max(_MIN_LENGTH * unit, _MIN_PIXELS)
     ground, corner, lines = rows[0] + _GROUND * np.ptp(rows), np.array([window[1].start, window[0].start]), []
@@ -65,30 +62,6 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
             is_clear = near < _MAX_START and length > needed and shown > _CLEAR and clutter < _MAX_CLUTTER
             lines.append(Line(start + corner, end + corner, pixels + corner, bool(is_clear)))
     return lines
-
-
-def _find_moving_ridges(image: NDArray[np.uint8], backdrops: Sequence[NDArray[np.uint8]], inside: Mask) -> Mask:
-    """Return the pixels of thin things that three aligned frames lack."""
-    difference = _take_rank([max_channel(cv2.absdiff(image, other)) for other in backdrops], len(backdrops) - 3)
-    limit, ridge = max(_MIN_CONTRAST, _NOISE_FACTOR * np.median(difference[~inside])), _measure_ridges(image)
-    # Parallax moves the backdrop's own lines by a pixel.
-    behind = _take_rank([cv2.dilate(_measure_ridges(other), _NEIGHBORS) for other in backdrops], 1)
-    return np.asarray((difference > limit) & (ridge > limit) & (ridge > _NEWNESS * behind))
-
-
-def _take_rank(planes: Sequence[cv2.typing.MatLike], rank: int) -> cv2.typing.MatLike:
-    """Return `np.sort(planes, 0)[rank]`, which itself takes twenty times as long for a few planes."""
-    ordered = list(planes)
-    for first in range(rank + 1):
-        for other in range(first + 1, len(ordered)):
-            pair = ordered[first], ordered[other]
-            ordered[first], ordered[other] = cv2.min(*pair), cv2.max(*pair)
-    return ordered[rank]
-
-
-def _measure_ridges(image: NDArray[np.uint8]) -> cv2.typing.MatLike:
-    bright, dark = (cv2.morphologyEx(image, kind, _RIDGE) for kind in (cv2.MORPH_TOPHAT, cv2.MORPH_BLACKHAT))
-    return max_channel(cv2.max(bright, dark))
 
 
 def _read_along(

@@ -1,4 +1,4 @@
-"""Add taut ropes, leashes and rods to the tracker's maps. They are thinner than a pixel of SAM 2's masks.
+"""Add taut ropes, rods and spokes to the tracker's maps. They are thinner than a pixel of SAM 2's masks.
 
 One frame cannot tell a rope from a pole that passes. So a line is drawn if the frames around it show it clearly.
 Most videos have no rope, so only a few frames are searched until one of them has a clear line.
@@ -13,6 +13,7 @@ import cv2
 import numpy as np
 
 from isomer.flow.frame_window import HeldFrames
+from isomer.flow.spokes import find_spokes
 from isomer.flow.thin_lines import Line, find_lines
 from isomer.media.labels import extend_labels
 from isomer.stream.frame_maps import FrameMaps
@@ -86,10 +87,12 @@ def _are_alike(line: Line, other: Line, frames: int) -> bool:
 
 
 def _draw(maps: FrameMaps, lines: Sequence[Line]) -> FrameMaps:
-    """Return maps with some lines, which belong to the nearest object."""
-    if not lines:
+    """Return maps with some lines and the frame's spokes, which belong to the nearest object."""
+    with timed("ropes"):
+        spokes = find_spokes(maps.frame.decoded, maps.main_values > 127)
+    if not (lines or spokes.any()):
         return maps
-    ropes = np.zeros_like(maps.main_values)
+    ropes = spokes * np.uint8(255)
     for line in lines:
         cv2.line(ropes, line.start.tolist(), line.end.tolist(), 255)
         ropes[line.pixels[:, 1], line.pixels[:, 0]] = 255

@@ -139,7 +139,9 @@ class _ShotTracking:
         self._budgets, self._identities, self._starts_shot = budgets, identities, starts_shot
         self._pace = choose_pace(preset, search)
         create_group = partial(ObjectGroup, saves_time=not self._pace.is_dense, is_generous=search.is_generous)
-        main = create_group(create_tracker(self._frames), keep_main_object, detect=search.detect)
+        main = create_group(
+            create_tracker(self._frames), keep_main_object, detect=search.detect, seeks_leashes=preset.has_ropes
+        )
         self._groups = [main]
         if len(budgets) > 1:
             limit = TRACKING.max_hidden if search.is_generous else TRACKING.max_objects

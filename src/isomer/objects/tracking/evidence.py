@@ -15,6 +15,7 @@ from isomer.objects.geometry import contact, count_common, coverage, is_covered,
 from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.attached import MAX_THING_AREA, is_carried, is_scenery, touches
 from isomer.objects.tracking.in_front import cuts_into, has_own_colors
+from isomer.objects.tracking.leashes import is_thin
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import AT_REST, WaitingKeys
 
@@ -240,6 +241,8 @@ class Evidence:
         own = (self.track.logits[position] > 0) & ~holders
         if not 0 < np.count_nonzero(own) <= MAX_THING_AREA * np.count_nonzero(holders):
             return False
+        if self.track.is_leash:
+            return _hangs_on(own, holders)
         if not touches(own, holders):
             return self.waiting.is_flying(position, own)
         is_moving = self.waiting.find_movement(position, self.others).is_moving
@@ -255,12 +258,19 @@ def is_held_in(waiting: WaitingKeys, thing: Track, others: Sequence[Track], posi
     if position not in thing.logits:
         return False
     holders = waiting.tracker.unite(others, position) > 0.5
-    own, movement = (thing.logits[position] > 0) & ~holders, waiting.find_movement(position, others)
+    own = (thing.logits[position] > 0) & ~holders
+    if thing.is_leash:  # it has moved where it was found
+        return _hangs_on(own, holders)
+    movement = waiting.find_movement(position, others)
     if thing.name is not None:  # it is no shadow and no tree, so a little motion will do: a racket is mostly air
         return cuts_into(own, holders) or (touches(own, holders) and coverage(movement.is_moving, own) > _STIRRING)
     if is_scenery(own, holders):
         return False
     return is_carried(own, movement, holders) or _stands_before(waiting, own, holders, position)
+
+
+def _hangs_on(leash: Mask, holders: Mask) -> bool:
+    return is_thin(leash) and touches(leash, holders)
 
 
 def _stands_before(waiting: WaitingKeys, thing: Mask, holders: Mask, position: int) -> bool:

@@ -37,6 +37,7 @@ class ObjectGroup:
         max_objects: Number of objects at one time that the votes may begin.
         saves_time: Whether plain candidates get no finer outline.
         is_generous: Whether later candidates get the full close-up at once; otherwise they first pass on small ones.
+        seeks_leashes: Whether slack leashes are among the things that the objects hold.
 
     Attributes:
         tracker: The same tracker.
@@ -54,6 +55,7 @@ class ObjectGroup:
         max_objects: int = TRACKING.max_objects,
         saves_time: bool = False,
         is_generous: bool = True,
+        seeks_leashes: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.is_overfull = False
@@ -64,7 +66,7 @@ class ObjectGroup:
         self._needs_votes = False  # whether the last choice had too few for something large that is new
         self._is_chosen = False  # whether the shot has had an object
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
-        self._thing_search = ThingSearch(self._waiting, detect)
+        self._thing_search = ThingSearch(self._waiting, detect, seeks_leashes)
 
     @property
     def is_searching(self) -> bool:

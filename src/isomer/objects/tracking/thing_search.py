@@ -1,8 +1,10 @@
-"""The search for held things: when it runs, in which key frame, and by which of three signs."""
+"""The search for held things: when it runs, in which key frame, and by which of four signs."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 import numpy as np
@@ -10,10 +12,11 @@ import numpy as np
 from isomer.masks import Logits, Mask
 from isomer.networks.detector import Detect
 from isomer.objects.detection.things import list_portable
-from isomer.objects.geometry import draw_box
+from isomer.objects.geometry import coverage, draw_box
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.attached import find_loose, find_nearest, is_thing_sized, outline_things, touches
 from isomer.objects.tracking.in_front import find_notches, outline_in_front
+from isomer.objects.tracking.leashes import find_curves, outline_leash
 from isomer.objects.tracking.outline import outline_box
 from isomer.objects.tracking.sticks import extend_stick
 from isomer.objects.tracking.track import Track
@@ -21,6 +24,7 @@ from isomer.objects.tracking.waiting_keys import WaitingKeys
 from isomer.objects.tracking.wheels import open_wheels
 
 _SEARCHED_KEYS = 3  # in which loose pixels are found, at most
+_MIN_DRAGGED = 0.3  # fraction of a leash that moves where it is found; the rest may lie on the ground
 
 
 class Find(NamedTuple):
@@ -36,11 +40,13 @@ class ThingSearch:
     Args:
         waiting: The key frames that wait.
         detect: Finds things by their names; None for no detector.
+        seeks_leashes: Whether to propose slack leashes too. Small close-ups and the flow would lose them.
     """
 
-    def __init__(self, waiting: WaitingKeys, detect: Detect | None) -> None:
+    def __init__(self, waiting: WaitingKeys, detect: Detect | None, seeks_leashes: bool = False) -> None:
         self._waiting, self._tracker, self._detect = waiting, waiting.tracker, detect
         self._next_moving = self._next_named = self._next_in_front = 0  # position from which on each search is due
+        self._next_leash = 0 if seeks_leashes else math.inf
         self._moving_interval = TRACKING.look_ahead // 2
 
     def propose(self, tracks: Sequence[Track]) -> Iterator[Find]:
@@ -56,6 +62,8 @@ class ThingSearch:
         if keys[-1] >= self._next_in_front and (votes := self._waiting.votes.positions):
             self._next_in_front = keys[-1] + TRACKING.max_search_interval
             yield self._find_in_front(tracks, votes[len(votes) // 2])
+        if keys[-2] >= self._next_leash:
+            yield self._find_leash(tracks)
 
     def _find_named(self, tracks: Sequence[Track], detect: Detect, position: int) -> Find:
         """Outline the detector's things that people can carry or ride, where they touch the objects."""
@@ -97,6 +105,21 @@ class ThingSearch:
         close_up, colors = self._tracker.find_close_up(position, drawn), self._waiting.read_colors(position)
         outlines = outline_in_front(close_up, points, drawn, colors, vote)
         return Find(position, self._begin(tracks, position, outlines, drawn))
+
+    def _find_leash(self, tracks: Sequence[Track]) -> Find:
+        """Outline the first curve that moves, in the key frames that have not been searched."""
+        keys, frames = self._waiting.keys, self._tracker.frames
+        due, self._next_leash = [n for n in keys[1:-1] if n >= self._next_leash], keys[-1]
+        for position in due:
+            drawn = self._draw(tracks, position)
+            for curve in find_curves(frames.frame(position).decoded.resize(drawn.shape[::-1]), drawn):
+                if coverage(self._waiting.find_movement(position, tracks).is_moving, curve) < _MIN_DRAGGED:
+                    continue
+                self._next_leash = keys[-1] + TRACKING.look_ahead // 2
+                logits = outline_leash(self._tracker.find_close_up(position, drawn | curve), curve, drawn)
+                things = self._begin(tracks, position, [] if logits is None else [logits], drawn | curve)
+                return Find(position, [replace(thing, is_leash=True) for thing in things])
+        return Find(keys[-1], [])
 
     def _begin(
         self, tracks: Sequence[Track], position: int, outlines: Sequence[Logits], around: Mask, name: str | None = None

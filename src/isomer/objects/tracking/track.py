@@ -28,6 +28,7 @@ class Track:
         name: What the detector has called it, `CLICKED`, or None if only the votes begin and end it.
         holder: The object that holds, wears or rides it, if it is kept only for that.
         late_start: Position of its first key frame if it was found late: the frames before were finished without it.
+        is_leash: Whether it is a slack leash or rope, which may lie still while its holder moves.
     """
 
     references: list[Memory]
@@ -36,6 +37,7 @@ class Track:
     name: str | None = None
     holder: Track | None = None
     late_start: int | None = None
+    is_leash: bool = False
     _maps: dict[int, tuple[Logits, Probability]] = field(default_factory=dict, repr=False)
 
     @property
