@@ -67,3 +67,13 @@ BOXES = [
     MovingBox(BLUE, (40, 40), lambda index: (140 + index, 80)),
     MovingBox((40, 190, 60), (30, 30), lambda index: (260, 150) if index > 9 else None),
 ]
+
+
+class SlowToSee(ColorBackend):
+    """Shows what is blue only once it is in the lower part of the frame."""
+
+    def start(self, frames, flows):
+        is_blue = (frames.argmax(-1) == 2) & (np.ptp(frames, axis=-1) > 60)
+        is_seen = is_blue[:, int(0.8 * frames.shape[1]) :].any((1, 2), keepdims=True)
+        maps = super().start(frames, flows)() * (is_seen | (frames.argmax(-1) == 0))
+        return lambda: maps

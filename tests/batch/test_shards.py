@@ -7,8 +7,10 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
+import cv2
 import numpy as np
 import pytest
+from drawn_objects import RED, ColorBackend
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -94,6 +96,28 @@ def test_merged_shards_equal_the_unsharded_video(
     assert any(np.frombuffer(data, np.uint8).size > 100 for data in expected.values())
     assert read_files(tmp_path / "joined") == expected
     assert not (tmp_path / "parts").exists()
+
+
+def test_merged_shards_know_their_cuts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """An object is placed anew in each shot, also in one that begins with a shard."""
+    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    (clip := tmp_path / "clip").mkdir()
+    for index in range(48):
+        shot = int(index >= 24) + int(index >= 36)
+        noise = np.random.default_rng(shot).integers(0, 100, (6, 10), np.uint8) + 70 * shot
+        image = cv2.cvtColor(cv2.resize(noise, (160, 96), interpolation=cv2.INTER_NEAREST), cv2.COLOR_GRAY2BGR)
+        image[30:70, 20 + 45 * shot :][:, :30] = RED[::-1]
+        cv2.imwrite(str(clip / f"{index:05d}.png"), image)
+    options = {"quality": "fast", "size": 128, "detail": 0, "appearance": 0, "edges": "map"}
+    options |= {"formats": ("composites",), "background": "white", "object_place": "left"}
+    worker = BatchWorker(BatchOptions(shard=24, **options))
+    worker.load()
+
+    [output] = segment_in_shards(worker, 24, Video(clip, tmp_path / "joined"), tmp_path / "parts").outputs
+
+    lefts = [np.argmax(cv2.imread(str(path))[50, :, 0] < 128) for path in sorted(Path(output).iterdir())]
+    assert len(lefts) == 48
+    assert np.ptp(lefts) < 8
 
 
 class RandomFlow:

@@ -1,15 +1,18 @@
 """Tracking begins anew for the sake of shards only where that loses nothing, and the shards still give the same."""
 
+from pathlib import Path
+
 import cv2
 import numpy as np
 import pytest
-from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from drawn_objects import BLUE, RED, ColorBackend, MovingBox, SlowToSee, render_boxes
 
-from isomer import Segmenter
+from isomer import Segmenter, segment_video
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
+from isomer.batch.shard_files import list_finished
 from isomer.batch.shards import split
-from isomer.batch.worker import BatchWorker, _list_finished
+from isomer.batch.worker import BatchWorker
 from isomer.results import Results
 from isomer.stream.loop import MapTask
 
@@ -35,6 +38,12 @@ def render(last_with_bag, length):
     return [frame for frame, _ in render_boxes([walker, bag], length)]
 
 
+def write_images(folder, frames):
+    folder.mkdir()
+    for frame in frames:
+        cv2.imwrite(str(folder / f"{frame.name}.png"), frame.image[..., ::-1])
+
+
 def create_stream():
     return Segmenter(backend=RedBackend(), tracking=448, detail=0, size=128)._stream
 
@@ -48,9 +57,7 @@ def test_shards_run_on_while_a_restart_would_lose_something(color_sam, tmp_path,
     assert [maps.frame.index for maps in whole if maps.is_restart] == restarts
     assert all(maps.values[82, 198] > 127 for maps in whole[60:180])
 
-    (tmp_path / "clip").mkdir()
-    for frame in frames:
-        cv2.imwrite(str(tmp_path / "clip" / f"{frame.name}.png"), frame.image[..., ::-1])
+    write_images(tmp_path / "clip", frames)
     worker, folder = BatchWorker(BatchOptions()), tmp_path / "shards"
     worker._stream = create_stream()
     shards = split(length, INTERVAL, is_tracked=True)
@@ -58,8 +65,32 @@ def test_shards_run_on_while_a_restart_would_lose_something(color_sam, tmp_path,
     for shard in shards:
         worker.segment_shard(Video(tmp_path / "clip", tmp_path / "out"), folder, shard)
     assert sorted(path.stem for path in folder.iterdir()) == list(map(str, restarts))
-    merged = [values for archive in _list_finished(folder) for values in Results.open(archive).main_maps]
+    merged = [values for archive in list_finished(folder) for values in Results.open(archive).main_maps]
     np.testing.assert_array_equal(merged, [maps.main_values for maps in whole])
+
+
+@pytest.mark.slow
+def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path, monkeypatch):
+    boxes = [
+        MovingBox(RED, (70, 90), lambda n: (20 + n % 2, 50)),
+        MovingBox(BLUE, (50, 60), lambda n: (190 + abs(n % 80 - 40), 20 + max(n - 130, 0) * 3 // 4)),
+    ]
+    frames, truths = zip(*render_boxes(boxes, 280), strict=True)
+    write_images(tmp_path / "clip", frames)
+    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: SlowToSee())
+    options = {"formats": ("probabilities",), "tracking": 448, "detail": 0, "edges": "map"}
+    segment_video(tmp_path / "clip", tmp_path / "whole", **options)
+
+    worker, folder = BatchWorker(BatchOptions(**options)), tmp_path / "shards"
+    worker.load()
+    video = Video(tmp_path / "clip", tmp_path / "joined")
+    for shard in split(len(frames), INTERVAL, is_tracked=True):
+        worker.segment_shard(video, folder, shard)
+    assert list(list_finished(folder).values()) == [INTERVAL, len(frames)]
+    [joined] = worker.merge_shards(video, folder).outputs
+    files, expected = (sorted(Path(output).iterdir()) for output in (joined, tmp_path / "whole"))
+    assert (cv2.imread(str(files[0]), 0)[truths[0] == 2] > 127).mean() > 0.7
+    assert [path.read_bytes() for path in files] == [path.read_bytes() for path in expected]
 
 
 def test_a_video_with_ids_never_begins_anew(color_sam):

@@ -3,24 +3,14 @@
 import cv2
 import numpy as np
 import pytest
-from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from drawn_objects import BLUE, RED, MovingBox, SlowToSee, render_boxes
 
 from isomer import Segmenter, open_frames, segment_video
 from isomer.options import VideoOptions
-from isomer.pipeline import create_results
+from isomer.pipeline import create_results, read_results
 from isomer.pipeline.dataset import predict_dataset
 
 LENGTH = 170
-
-
-class SlowToSee(ColorBackend):
-    """Shows what is blue only once it is in the lower part of the frame."""
-
-    def start(self, frames, flows):
-        is_blue = (frames.argmax(-1) == 2) & (np.ptp(frames, axis=-1) > 60)
-        is_seen = is_blue[:, int(0.8 * frames.shape[1]) :].any((1, 2), keepdims=True)
-        maps = super().start(frames, flows)() * (is_seen | (frames.argmax(-1) == 0))
-        return lambda: maps
 
 
 def write_video(folder, position):
@@ -59,8 +49,23 @@ def test_the_maps_of_a_dataset_have_a_late_object_from_the_start(color_sam, tmp_
 
 
 @pytest.mark.slow
-def test_a_late_object_has_one_id_in_all_frames(color_sam, tmp_path):
+def test_a_late_object_has_one_id_in_all_frames_and_the_same_masks_without_ids(color_sam, tmp_path):
     truths = write_video(tmp_path / "clip", lambda n: (200 + n // 3, 3 * n // 4))
-    with create_results(open_frames(tmp_path / "clip"), VideoOptions(objects=True, **OPTIONS)) as results:
+    options = VideoOptions(**OPTIONS)
+    with create_results(open_frames(tmp_path / "clip"), options) as results:
         assert [obj.frames for obj in results.objects.objects] == [LENGTH, LENGTH]
         assert cv2.resize(results.main_maps[0], (320, 192))[truths[0]].mean() > 200
+        with_ids = [frame.alpha_values() for frame in read_results(open_frames(tmp_path / "clip"), results, options)]
+    without_ids = Segmenter(**OPTIONS).feed(
+        open_frames(tmp_path / "clip"), lambda frames: [frame.alpha_values() for frame in frames]
+    )
+    np.testing.assert_array_equal(with_ids, without_ids)
+
+
+@pytest.mark.slow
+def test_a_late_object_stays_inside_a_crop(color_sam, tmp_path):
+    truths = write_video(tmp_path / "clip", lambda n: (200 + n // 6, 3 * n // 4))
+    segment_video(tmp_path / "clip", tmp_path / "masks", formats=["masks"], crop="0,20,300,172", **OPTIONS)
+    first = cv2.imread(str(min((tmp_path / "masks").iterdir())), 0) > 0
+    assert first[20:][truths[0][20:]].mean() > 0.7
+    assert not first[:19].any()

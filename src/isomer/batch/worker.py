@@ -10,11 +10,12 @@ import warnings
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
-from itertools import islice
+from itertools import islice, takewhile
 from pathlib import Path
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
+from isomer.batch.shard_files import append_shard, list_finished, save_shard
 from isomer.batch.shards import Shard, split
 from isomer.errors import InputError
 from isomer.media import (
@@ -27,15 +28,15 @@ from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.cover import describe_check
 from isomer.media.writing.frames import FrameCount
-from isomer.objects.tracked_object import FrameTime
 from isomer.pipeline import identify_objects, read_results, write_outputs
 from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
-from isomer.pipeline.store import load_stream
+from isomer.pipeline.store import append_maps, finish_maps, load_stream
 from isomer.results import Results
 from isomer.runtime import Runtime
+from isomer.stream.frame_maps import Beginnings
 from isomer.stream.loop import MapTask
-from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
+from isomer.system.files import remove_partial_files
 
 _log = logging.getLogger(__name__)
 
@@ -137,20 +138,17 @@ class BatchWorker:
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
         """Segment a shard into `folder`, unless it is there; see `isomer.batch.shards`."""
         options, archive = self._options, folder / f"{shard.start}.zip"
-        if archive.exists() or shard.start < max(_list_finished(folder).values(), default=0):
+        if archive.exists() or shard.start < max(list_finished(folder).values(), default=0):
             return ShardResult()
         folder.mkdir(parents=True, exist_ok=True)
         (start, stop), stride = shard.needed, options.stride
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
         frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
         stream = self._stream.draw_maps(frames, MapTask(has_objects=options.needs_ids, first_position=start))
+        numbered = enumerate(islice(stream, shard.start - start, None), shard.start)
+        own = takewhile(lambda item: not shard.ends_before(item[0], item[1].is_restart), numbered)
         with Results() as results, closing(stream):
-            for position, maps in enumerate(islice(stream, shard.start - start, None), shard.start):
-                if shard.ends_before(position, maps.is_restart):
-                    break
-                results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
-            with atomic_path(archive) as temporary, report_write_errors(archive):
-                results.save(temporary)
+            save_shard(archive, results, append_maps((maps for _, maps in own), results, shard.start))
         return ShardResult()
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
@@ -158,9 +156,10 @@ class BatchWorker:
         frames = self._open(video)
         options = self._resolve_points(frames)
         with Results(threshold=options.threshold) as results:
-            results.is_tracked = self._stream.tracks
-            for archive in _list_finished(folder):
-                _append(results, archive)
+            results.is_tracked, beginnings = self._stream.tracks, Beginnings()
+            for archive in list_finished(folder):
+                append_shard(archive, results, beginnings)
+            finish_maps(frames, results, beginnings, options)
             if options.needs_ids:
                 identify_objects(frames, results, Runtime.from_options(options))
                 options = select_at_points(frames, results, options)
@@ -189,22 +188,6 @@ class BatchWorker:
         if count.to_check:
             warnings.warn(f"{video.path.name}: {describe_check(count.to_check)}", stacklevel=2)
         return VideoResult(tuple(map(str, paths.values())), int(count))
-
-
-def _list_finished(folder: Path) -> dict[Path, int]:
-    """Return the shards that follow each other from the first frame on, each with the position after its last."""
-    stops, stop = dict[Path, int](), 0
-    while (archive := folder / f"{stop}.zip").exists() and archive not in stops:
-        with Results.open(archive) as shard:
-            stops[archive] = stop = stop + len(shard)
-    return stops
-
-
-def _append(results: Results, archive: Path) -> None:
-    """Append the frames of a shard."""
-    with Results.open(archive) as shard:
-        for position in range(len(shard)):
-            results.append(shard.frame_times[position], shard.maps[position], shard.main_maps[position])
 
 
 def _name_video(video: Video, error: str) -> str:

@@ -5,39 +5,72 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import partial
 
+import cv2
 import numpy as np
 
-from isomer.editing.layers import Layers
 from isomer.editing.prompt import Effect, Prompt
 from isomer.editing.prompt_tracker import PromptTracker
 from isomer.editing.shots import read_images
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
+from isomer.masks import Probability, Window, probability_from_uint8, probability_to_uint8
 from isomer.media import Frame
-from isomer.networks.sam2 import Sam2
+from isomer.media.labels import resize_labels
+from isomer.networks.sam2 import Sam2, load_sam2
 from isomer.objects.geometry import coverage
 from isomer.objects.rules import RULES
+from isomer.options import VideoOptions
 from isomer.results import Results
+from isomer.runtime import Runtime
+from isomer.stream.checked_frames import CheckedFrames
+from isomer.stream.frame_maps import Beginnings, LateObject
+
+_WHOLE = slice(None), slice(None)
 
 
-def trace_back(frames: Iterable[Frame], results: Results, sam: Sam2, position: int, object_id: int) -> Iterator[int]:
-    """Draw an object of one frame into those before it; yield the position of each.
+def trace_back(
+    frames: Iterable[Frame], results: Results, beginnings: Beginnings, options: VideoOptions
+) -> Iterator[int]:
+    """Draw each late object into the frames before its own; yield the position of each frame that changes."""
+    part = CheckedFrames(frames, options.window) if options.window else frames
+    for position, late in beginnings.late:
+        sam = load_sam2(Runtime.from_options(options))
+        yield from _trace_object(part, results, sam, position, late, options.window or _WHOLE)
 
-    That ends at the start of the shot, or where the object has entered. It also ends where the object jumps, or
-    where a main object has its pixels already: SAM 2 has gone over to something else there.
+
+def _trace_object(
+    frames: Iterable[Frame], results: Results, sam: Sam2, position: int, late: LateObject, window: Window
+) -> Iterator[int]:
+    """Trace one object back to the start of its shot, or to where it has entered.
+
+    That also ends where the object jumps, or where a main object has its pixels already: SAM 2 has gone over to
+    something else there.
     """
     positions = range(results.shot_at(position).start, position + 1)
     shot = Shot(partial(read_images, frames, results.frame_times), positions)
     shape = shot.map_shape(position)
-    later = Layers(results, position, shape).mask_of(object_id)
-    prompt = Prompt(position, object_id, mask=later, effect=Effect.EXTEND)
+    later = resize_map(probability_from_uint8(late.values), *shape) > 0.5
+    prompt = Prompt(position, late.id, mask=later, effect=Effect.EXTEND)
     for earlier, probability in PromptTracker(sam, shot).track([prompt], lambda _: np.zeros(shape, bool)):
         if earlier == position:
             continue
-        probability = resize_map(probability, *shape)
-        mask, shown = probability > 0.5, resize_map(results.main_maps[earlier] / np.float32(255), *shape) > 0.5
+        mask = resize_map(probability, *shape) > 0.5
+        shown = resize_map(probability_from_uint8(results.main_maps[earlier][window]), *shape) > 0.5
         if not (mask & later).any() or coverage(shown, mask) > RULES.same_mask:
             return
-        Layers(results, earlier, shape).draw(prompt, probability)
+        _draw(results, earlier, probability, late.id, window)
         later = mask
         yield earlier
+
+
+def _draw(results: Results, position: int, probability: Probability, object_id: int, window: Window) -> None:
+    """Add an object to a stored frame. Its maps do not depend on whether the results have IDs."""
+    main_values = results.main_maps[position]
+    drawn = np.zeros_like(main_values)
+    drawn[window] = probability_to_uint8(resize_map(probability, *drawn[window].shape))
+    values = np.maximum(cv2.resize(results.maps[position], drawn.shape[::-1]), drawn)
+    labels = None
+    if results.has_objects:
+        labels = results.labels[position].copy()
+        labels[resize_labels(drawn, labels.shape) >= 255 * results.threshold] = object_id
+    results.store_frame(position, values, np.maximum(main_values, drawn), labels)

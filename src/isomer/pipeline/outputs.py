@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import logging
 import warnings
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
+from functools import partial
 from itertools import islice, starmap
 from pathlib import Path
+from typing import TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -27,7 +29,7 @@ from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names
 from isomer.pipeline.points import Location, select_at_points
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
-from isomer.pipeline.store import create_results, load_stream
+from isomer.pipeline.store import append_maps, create_results, finish_maps, load_stream
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.stream.edge_refiner import EdgeRefiner, get_memory_length
@@ -37,6 +39,8 @@ from isomer.system.prefetch import prefetch
 from isomer.system.progress import Progress
 
 SegmentedFrames = Generator[SegmentedFrame, None, None]
+_Item = TypeVar("_Item")
+_Result = TypeVar("_Result")
 
 _LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have found an object
 
@@ -64,7 +68,9 @@ def segment_frames(
     """
     stream = stream or load_stream(options)
     if at or options.needs_ids:
-        yield from segment_stored(frames, options, stream, at, progress)
+        with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
+            options = select_at_points(frames, results, options, at, progress)
+            yield from read_results(frames, results, options, progress)
     else:
         yield from _segment_at_once(frames, options, stream, MapTask(), progress)
 
@@ -77,19 +83,38 @@ def segment_to_outputs(
     at: Location | None = None,
     progress: bool = False,
 ) -> FrameCount:
-    """Segment a video and write its outputs; see `segment_frames` and `write_outputs`.
-
-    Frames are written as they come, which is fastest. If an object turns up that earlier frames lack, the work begins
-    again with stored results, in which it can be traced back. A pipe cannot take back its frames.
-    """
+    """Segment a video and write its outputs; see `feed_frames`. A pipe cannot take back its frames."""
     stream = stream or load_stream(options)
-    if not (at or options.needs_ids):
-        task = MapTask(stops_if_late=not (is_input_pipe(frames.path) or any(is_output_pipe(p) for _, p in outputs)))
-        try:
-            return write_outputs(frames, _segment_at_once(frames, options, stream, task, progress), outputs, options)
-        except LateObjectError:
-            _log.info("an object was found late, so the video is read again")
-    return write_outputs(frames, segment_stored(frames, options, stream, at, progress), outputs, options)
+    write = partial(write_outputs, frames, outputs=outputs, options=options)
+    if at or options.needs_ids or is_input_pipe(frames.path) or any(is_output_pipe(path) for _, path in outputs):
+        return write(segment_frames(frames, options, stream, at, progress))
+    return feed_frames(frames, write, options, stream, progress)
+
+
+def feed_frames(
+    frames: Iterable[Frame],
+    write: Callable[[SegmentedFrames], _Result],
+    options: VideoOptions,
+    stream: Stream,
+    progress: bool = False,
+) -> _Result:
+    """Call a function with the segmented frames of a video whose objects need no IDs, and return what it returns.
+
+    It gets the frames as they come, which is fastest. If an object turns up that earlier frames lack, the work begins
+    again with stored maps, in which it can be traced back.
+    """
+    try:
+        with closing(_segment_at_once(frames, options, stream, MapTask(stops_if_late=True), progress)) as segmented:
+            return write(segmented)
+    except LateObjectError:
+        _log.info("an object was found late, so the video is read again")
+    with Results(threshold=options.threshold) as results:
+        results.is_tracked = stream.tracks
+        with closing(stream.draw_maps(frames)) as maps:
+            beginnings = append_maps(_count(maps, getattr(frames, "count", None), progress), results)
+        finish_maps(frames, results, beginnings, options)
+        with closing(read_results(frames, results, options, progress)) as segmented:
+            return write(segmented)
 
 
 def _segment_at_once(
@@ -99,14 +124,6 @@ def _segment_at_once(
         yield from _count(
             _warn_if_empty(segmented, options.threshold, frames), getattr(frames, "count", None), progress
         )
-
-
-def segment_stored(
-    frames: Iterable[Frame], options: VideoOptions, stream: Stream, at: Location | None = None, progress: bool = False
-) -> SegmentedFrames:
-    """Yield what `segment_frames` does, but always from stored results, in which late objects are traced back."""
-    with create_results(frames, options, progress, stream=stream, only_selected=not at) as results:
-        yield from read_results(frames, results, select_at_points(frames, results, options, at, progress), progress)
 
 
 def select_maps(results: Results, options: VideoOptions) -> MapSequence:
@@ -219,7 +236,7 @@ def _count_emptied(results: Results, options: VideoOptions) -> int:
     return sum(bool(ids & kept and not ids & left) for ids in (set(object_ids(labels)) for labels in results.labels))
 
 
-def _count(stream: Iterable[SegmentedFrame], total: int | None, progress: bool) -> SegmentedFrames:
+def _count(stream: Iterable[_Item], total: int | None, progress: bool) -> Generator[_Item, None, None]:
     with Progress(total if progress else None, "frame", shown=progress) as bar:
         for frame in stream:
             yield frame

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
@@ -13,13 +13,13 @@ from isomer.media import SegmentedFrame
 from isomer.options import VideoOptions
 from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
 from isomer.options.option_group import get_options
-from isomer.pipeline.outputs import SegmentedFrames, segment_frames, segment_stored
+from isomer.pipeline.outputs import SegmentedFrames, feed_frames, segment_frames
 from isomer.pipeline.points import Location, check_location
 from isomer.pipeline.store import load_stream
 from isomer.runtime import Runtime
 from isomer.stream.checked_frames import CheckedFrames, open_capture
 from isomer.stream.fork_guard import check_process
-from isomer.stream.loop import LateObjectError, MapTask
+from isomer.stream.loop import MapTask
 from isomer.stream.network_input import NetworkInput
 
 if TYPE_CHECKING:
@@ -89,11 +89,9 @@ class Segmenter:
         Raises:
             InputError: As for a call; the frames have to be readable several times.
         """
-        checked, task = self._check(frames), MapTask(stops_if_late=True)
         if not self._options.needs_ids:
-            with suppress(LateObjectError), closing(self._stream.segment(frames, None, task)) as segmented:
-                return write(segmented)
-        with closing(segment_stored(checked, self._options, self._stream)) as segmented:
+            return feed_frames(self._check(frames), write, self._options, self._stream)
+        with closing(self(frames)) as segmented:
             return write(segmented)
 
     def live(

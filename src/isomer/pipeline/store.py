@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import warnings
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 from dataclasses import replace
@@ -16,7 +17,6 @@ from isomer.flow.backward import add_backward_flow
 from isomer.masks import probability_from_uint8
 from isomer.media import Frame
 from isomer.networks.detector import load_detector, try_detector
-from isomer.networks.sam2 import load_sam2
 from isomer.objects.geometry import Point
 from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, MapSequence, objects_in
@@ -29,7 +29,7 @@ from isomer.pipeline.shot_identities import recognize_after_cuts
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.stream.checked_frames import CheckedFrames
-from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.frame_maps import Beginnings, FrameMaps
 from isomer.stream.loop import MapTask
 from isomer.stream.stream import Stream
 from isomer.system.progress import Progress
@@ -86,8 +86,7 @@ def fill_results(
     Raises:
         InputError: The frames are invalid, or nothing of a name in `keep` is found.
     """
-    has_bystanders = options.needs_ids or not only_selected
-    search, searched = Search(is_generous=bool(options.hidden_names), point=point, has_bystanders=has_bystanders), 0
+    search, searched = Search(is_generous=bool(options.hidden_names), point=point), 0
 
     def report(position: int = 0) -> None:
         nonlocal searched
@@ -113,8 +112,8 @@ def fill_results(
         report()
         return maps
 
-    def complete(position: int, object_id: int) -> None:
-        for _ in trace_back(frames, results, load_sam2(Runtime.from_options(options)), position, object_id):
+    def complete(beginnings: Beginnings) -> None:
+        for _ in trace_back(frames, results, beginnings, options):
             report()  # which lets the caller cancel
 
     results.is_tracked = stream.tracks
@@ -130,10 +129,10 @@ def fill_results(
 
 
 def _store_tracked_objects(
-    stream: Iterable[FrameMaps], results: Results, complete: Callable[[int, int], None] | None
+    stream: Iterable[FrameMaps], results: Results, complete: Callable[[Beginnings], None] | None
 ) -> None:
-    """Store the objects and cuts of maps with the tracker's IDs; `complete` takes a late one's position and ID."""
-    cuts, late = list[int](), list[tuple[int, int]]()
+    """Store the objects and cuts of maps with the tracker's IDs; `complete` traces the late ones back."""
+    beginnings = Beginnings()
     names, holders, guesses = dict[int, str](), dict[int, int](), dict[int, int]()
 
     def store(labels: MapSequence) -> None:
@@ -142,21 +141,34 @@ def _store_tracked_objects(
             replace(obj, name=names.get(obj.id), holder=holders.get(obj.id), probably=guesses.get(obj.id))
             for obj in objects
         ]
-        results.set_objects(VideoObjects(objects, results.frame_times, labels), cuts)
+        results.set_objects(VideoObjects(objects, results.frame_times, labels), beginnings.cuts)
 
     with Spool(np.uint8) as labels:
         for position, maps in enumerate(stream):
             labels.append(maps.to_labels(results.threshold))
-            cuts += [position] if position and maps.starts_shot else []
+            beginnings.add(position, maps)
             names |= maps.names
             holders |= maps.holders
             guesses |= maps.guesses
-            late += ((position, object_id) for object_id in maps.late_ids)
         store(labels)
-    if late and complete:
-        for position, object_id in late:
-            complete(position, object_id)
+    if beginnings.late and complete:
+        complete(beginnings)
         store(results.labels)
+
+
+def append_maps(stream: Iterable[FrameMaps], results: Results, first_position: int = 0) -> Beginnings:
+    """Store maps whose objects need no IDs, and return what begins in them; `finish_maps` needs that."""
+    beginnings = Beginnings()
+    for position, maps in enumerate(stream, first_position):
+        results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values)
+        beginnings.add(position, maps)
+    return beginnings
+
+
+def finish_maps(frames: Iterable[Frame], results: Results, beginnings: Beginnings, options: VideoOptions) -> None:
+    """Give the stored maps of a whole video their cuts, and trace their late objects back."""
+    results.cuts = beginnings.cuts
+    deque(trace_back(frames, results, beginnings, options), maxlen=0)
 
 
 def open_session(frames: Iterable[Frame], results: Results, options: VideoOptions) -> Session:

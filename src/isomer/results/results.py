@@ -224,13 +224,18 @@ class Results:
             step.objects = [replace(obj, name=names.get(obj.id, obj.name)) for obj in step.objects]
 
     def store_frame(
-        self, position: int, values: NDArray[np.uint8], main_values: NDArray[np.uint8] | None, labels: NDArray[np.uint8]
+        self,
+        position: int,
+        values: NDArray[np.uint8],
+        main_values: NDArray[np.uint8] | None,
+        labels: NDArray[np.uint8] | None,
     ) -> None:
-        """Replace the maps and the labels of a frame in the last step."""
-        number = len(self.steps) - 1
-        self._files.write(_file_name(number, _LABELS, position), encode_image(labels))
+        """Replace the maps and the labels of a frame in the last step; results without objects have no labels."""
+        number = max(len(self.steps) - 1, 0)
+        if labels is not None:
+            self._files.write(_file_name(number, _LABELS, position), encode_image(labels))
+            self.steps[-1].is_described = False
         self._store_maps(number, position, values, main_values)
-        self.steps[-1].is_described = False
 
     def store_steps(self) -> None:
         """Store `steps` and `undone` as they are now."""

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import groupby
 from typing import NamedTuple
 
 import cv2
@@ -10,7 +12,16 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import Flow
+from isomer.masks import Mask
 from isomer.media import Frame, LabelMap
+from isomer.media.labels import extend_labels
+
+
+class LateObject(NamedTuple):
+    """An object that the earlier frames of its shot lack, because the tracker has found it late."""
+
+    values: NDArray[np.uint8]  # its map times 255, of any size; with a crop, of that part of the frame
+    id: int = 1  # if objects get IDs
 
 
 class FrameMaps(NamedTuple):
@@ -26,7 +37,7 @@ class FrameMaps(NamedTuple):
         names: Names that the detector has given to objects so far, by ID.
         holders: ID of the object that holds, wears or rides a thing, by the ID of the thing.
         flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
-        late_ids: IDs of the objects that begin here only because they were found late.
+        late: The objects that begin here only because they were found late.
         guesses: ID of the earlier object that one probably is, by its own ID.
         is_restart: Whether tracking begins anew here, so that a shard can begin here too.
     """
@@ -39,7 +50,7 @@ class FrameMaps(NamedTuple):
     names: Mapping[int, str] = {}
     holders: Mapping[int, int] = {}
     flow: Flow | None = None
-    late_ids: Sequence[int] = ()
+    late: Sequence[LateObject] = ()
     guesses: Mapping[int, int] = {}
     is_restart: bool = False
 
@@ -48,3 +59,43 @@ class FrameMaps(NamedTuple):
         assert self.owners is not None
         values = cv2.resize(self.values, self.owners.shape[::-1], interpolation=cv2.INTER_AREA)
         return np.asarray(self.owners * (values >= 255 * threshold), np.uint8)
+
+    def add_lines(self, lines: Mask) -> FrameMaps:
+        """Return the maps with the pixels of some thin lines, which belong to the nearest object."""
+        if not lines.any():
+            return self
+        drawn, owners = lines * np.uint8(255), self.owners
+        if owners is not None and (labels := self.to_labels(0.5)).any():
+            is_near = cv2.resize(cv2.dilate(drawn, np.ones((5, 5), np.uint8)), owners.shape[::-1]) > 0
+            owners = np.where(is_near, extend_labels(labels), owners)
+        return self._replace(values=self.values | drawn, main_values=self.main_values | drawn, owners=owners)
+
+
+def split_into_parts(frames: Iterable[FrameMaps]) -> Iterator[Iterator[FrameMaps]]:
+    """Split a video at its cuts and restarts. A stage that looks no further gives shards the maps of the whole."""
+    part = 0
+
+    def number_part(maps: FrameMaps) -> int:
+        nonlocal part
+        part += maps.starts_shot or maps.is_restart
+        return part
+
+    return (together for _, together in groupby(frames, number_part))
+
+
+@dataclass
+class Beginnings:
+    """Where shots and late objects begin, by the positions of frames. Stored maps do not show that."""
+
+    shots: list[int] = field(default_factory=list)
+    late: list[tuple[int, LateObject]] = field(default_factory=list)
+
+    @property
+    def cuts(self) -> list[int]:
+        """Positions at which a shot begins, without 0."""
+        return [position for position in self.shots if position]
+
+    def add(self, position: int, maps: FrameMaps) -> None:
+        """Note what begins in a frame."""
+        self.shots += [position] if maps.starts_shot else []
+        self.late += ((position, late) for late in maps.late)

@@ -91,7 +91,7 @@ def track_frames(
             tracking = None
         is_restart = may_restart and not tracking
         if is_restart or not budgets:
-            budgets = [Budget(pace, key_interval) for _ in range(2 if has_objects and search.has_bystanders else 1)]
+            budgets = [Budget(pace, key_interval) for _ in range(2 if has_objects else 1)]
         if is_empty:
             yield Interval.create_empty(frame, starts_shot, has_objects)._replace(is_restart=is_restart)
         else:

@@ -13,9 +13,9 @@ from isomer.flow.warp import resize_map
 from isomer.masks import probability_to_uint8
 from isomer.media import Frame, LabelMap
 from isomer.objects.tracking.filling import FilledFrame, Filler, FinishedFrame
-from isomer.objects.tracking.track import Track
+from isomer.objects.tracking.track import Track, to_map
 from isomer.objects.video_objects import label_shape
-from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.frame_maps import FrameMaps, LateObject
 
 _SURE, _SURE_STEP = 0.9, 0.001  # probability above which objects rank by size, and the difference of two ranks
 
@@ -77,9 +77,14 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
         frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
         owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
         maps.append(FrameMaps(frame, values, main_values, starts_shot, owners, interval.names, interval.holders))
-    late_ids = [interval.owners[track].id for track in interval.late] if interval.owners else []
-    maps[0] = maps[0]._replace(late_ids=late_ids, is_restart=interval.is_restart)
+    late = [_describe_late(interval, track) for track in interval.late]
+    maps[0] = maps[0]._replace(late=late, is_restart=interval.is_restart)
     return [item._replace(guesses=interval.guesses) for item in maps]
+
+
+def _describe_late(interval: Interval, track: Track) -> LateObject:
+    values = probability_to_uint8(to_map(interval.keys[0][0].logits[track]))
+    return LateObject(values, interval.owners[track].id) if interval.owners else LateObject(values)
 
 
 def _fill_group(filler: Filler, interval: Interval, keys: Sequence[FinishedFrame]) -> Iterator[FilledFrame]:

@@ -30,7 +30,6 @@ class Search(NamedTuple):
         detect: Helps to outline what the proposer shows; None for no detector.
         is_generous: Whether a missed object is worse than a wrong one, as it is for hiding.
         point: Point on the one object of the first shot, in its first frame; None to let the proposer choose.
-        has_bystanders: Whether these are tracked too if objects get IDs.
     """
 
     choices: Sequence[Choice] = ()
@@ -38,7 +37,6 @@ class Search(NamedTuple):
     detect: Detect | None = None
     is_generous: bool = False
     point: Point | None = None
-    has_bystanders: bool = True
 
 
 class _Sighted(NamedTuple):
