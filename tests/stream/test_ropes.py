@@ -6,11 +6,8 @@ import pytest
 from drawn_objects import RED, MovingBox, render_boxes
 
 from isomer.masks import probability_to_uint8
-from isomer.media import Frame
 from isomer.stream.frame_maps import FrameMaps
 from isomer.stream.ropes import add_ropes
-
-HUB = 160, 96
 
 
 def draw_scene(find_line, length=24):
@@ -67,46 +64,3 @@ def test_the_frames_after_a_restart_do_not_depend_on_those_before():
     )
     assert all(np.array_equal(a.values, b.values) for a, b in zip(whole[12:], shard, strict=True))
     assert list(add_ropes(maps))[12].values.sum() > shard[0].values.sum()
-
-
-def draw_wheel(lines):
-    """Return the maps of a wheel whose mask is only its tire and hub, and the mask of some dark lines in it."""
-    image = np.random.default_rng(0).integers(150, 166, (192, 320, 3), np.uint8)
-    values, drawn, inside = np.zeros((3, 192, 320), np.uint8)
-    for start, end in lines:
-        cv2.line(drawn, np.rint(start).astype(int).tolist(), np.rint(end).astype(int).tolist(), 255, 1, cv2.LINE_AA)
-    cv2.circle(values, HUB, 80, 255, 8)
-    cv2.circle(values, HUB, 12, 255, cv2.FILLED)
-    cv2.circle(inside, HUB, 80, 1, cv2.FILLED)
-    image = cv2.subtract(image, cv2.merge([np.maximum(drawn, values) // 2] * 3))
-    return FrameMaps(Frame(0, image, 0.0, ""), values, values), (drawn > 127) & (inside > 0) & (values == 0)
-
-
-def lace(turn, count=28):
-    """Return the spokes of a wheel, which leave its hub at a tangent, to the left and the right in turn."""
-    angles = turn + 2 * np.pi * np.arange(count) / count
-    points = (r * np.exp(1j * (angles + lead * (-1) ** np.arange(count))) for r, lead in ((10, 1), (80, 0)))
-    return zip(*(np.c_[point.real, point.imag] + HUB for point in points), strict=True)
-
-
-@pytest.mark.parametrize("turn", [0, 0.07, 0.15])
-def test_spokes_are_added_and_the_road_between_them_is_not(turn):
-    maps, spokes = draw_wheel(lace(turn))
-    [after] = add_ropes([maps])
-    added = after.main_values > maps.main_values
-    assert added[spokes].mean() > 0.6  # near the hub, laced spokes are far from radial
-    assert cv2.dilate(spokes.view(np.uint8), np.ones((3, 3), np.uint8))[added].mean() > 0.99
-
-
-@pytest.mark.parametrize(
-    "lines",
-    [
-        [((x, 0), (x + slant, 192)) for x in range(-192, 512, 14) for slant in (-192, 192)],
-        [((160, -20), (x, 192)) for x in range(-400, 720, 30)],
-        np.random.default_rng(0).uniform(0, (320, 192), (60, 2, 2)),
-    ],
-    ids=["a fence", "a floor in perspective", "twigs"],
-)
-def test_lines_behind_a_wheel_are_no_spokes(lines):
-    maps, _ = draw_wheel(lines)
-    assert np.array_equal(next(add_ropes([maps])).values, maps.values)

@@ -35,6 +35,7 @@ from isomer.stream.network_input import CandidateFrame
 from isomer.stream.parking import FrameParking
 from isomer.stream.ropes import add_ropes
 from isomer.stream.smoothing import smooth
+from isomer.stream.spoked_wheels import add_spokes
 from isomer.stream.still_frames import settle_maps
 from isomer.stream.stream_networks import StreamNetworks
 from isomer.stream.tracked_detail import TrackedDetail
@@ -145,6 +146,8 @@ class _VideoState(Stages):
         maps: Iterator[FrameMaps] = chain.from_iterable(filled)
         if preset.has_ropes:
             maps = add_ropes(self.prefetch(maps))
+            # For hiding, a filled wheel is the better mistake.
+            maps = add_spokes(maps, networks.detect) if networks.detect and not task.search.is_generous else maps
         return (item._replace(frame=self._fetch(item.frame)) for item in maps)
 
     def interpolate(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:

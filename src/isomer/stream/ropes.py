@@ -1,4 +1,4 @@
-"""Add taut ropes, rods and spokes to the tracker's maps. They are thinner than a pixel of SAM 2's masks.
+"""Add taut ropes and rods to the tracker's maps. They are thinner than a pixel of SAM 2's masks.
 
 One frame cannot tell a rope from a pole that passes. So a line is drawn if the frames around it show it clearly.
 Most videos have no rope, so only a few frames are searched until one of them has a clear line.
@@ -7,16 +7,14 @@ Most videos have no rope, so only a few frames are searched until one of them ha
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain, groupby, repeat
+from itertools import chain, repeat
 
 import cv2
 import numpy as np
 
 from isomer.flow.frame_window import HeldFrames
-from isomer.flow.spokes import find_spokes
 from isomer.flow.thin_lines import Line, find_lines
-from isomer.media.labels import extend_labels
-from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.frame_maps import FrameMaps, split_into_parts
 from isomer.system.timing import timed
 
 _STEPS = -4, 4, -2, 2, -3, 3, -1, 1  # to the frames that show the backdrop; the first four in the shot count
@@ -29,16 +27,9 @@ _DELAY = _LEAD + _WITNESSES  # the same for its ropes
 
 
 def add_ropes(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
-    """Yield the maps of a video with ropes. They depend on no frame beyond a cut, or beyond a restart of tracking."""
-    part = 0
-
-    def number_part(maps: FrameMaps) -> int:
-        nonlocal part
-        part += maps.starts_shot or maps.is_restart
-        return part
-
-    for _, together in groupby(frames, number_part):
-        yield from _add_to_part(together)
+    """Yield the maps of a video with ropes; see `split_into_parts` for the frames on which they depend."""
+    for part in split_into_parts(frames):
+        yield from _add_to_part(part)
 
 
 def _add_to_part(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
@@ -87,17 +78,8 @@ def _are_alike(line: Line, other: Line, frames: int) -> bool:
 
 
 def _draw(maps: FrameMaps, lines: Sequence[Line]) -> FrameMaps:
-    """Return maps with some lines and the frame's spokes, which belong to the nearest object."""
-    with timed("ropes"):
-        spokes = find_spokes(maps.frame.decoded, maps.main_values > 127)
-    if not (lines or spokes.any()):
-        return maps
-    ropes = spokes * np.uint8(255)
+    ropes = np.zeros_like(maps.main_values)
     for line in lines:
-        cv2.line(ropes, line.start.tolist(), line.end.tolist(), 255)
-        ropes[line.pixels[:, 1], line.pixels[:, 0]] = 255
-    owners = maps.owners
-    if owners is not None and (labels := maps.to_labels(0.5)).any():
-        is_near = cv2.resize(cv2.dilate(ropes, np.ones((5, 5), np.uint8)), owners.shape[::-1]) > 0
-        owners = np.where(is_near, extend_labels(labels), owners)
-    return maps._replace(values=maps.values | ropes, main_values=maps.main_values | ropes, owners=owners)
+        cv2.line(ropes, line.start.tolist(), line.end.tolist(), 1)
+        ropes[line.pixels[:, 1], line.pixels[:, 0]] = 1
+    return maps.add_lines(ropes > 0)
