@@ -71,7 +71,6 @@ def track_frames(
         memories=preset.memories,
         max_gap=preset.max_gap * pace.max_gap,
         is_generous=search.is_generous,
-        leaves_room=preset.has_dense_keys,  # with few key frames, the detail network adds the wing
     )
     key_interval = min(preset.key_interval, CALM_DISTANCE) if pace.is_dense else preset.key_interval
     tracking, budgets = None, list[Budget]()

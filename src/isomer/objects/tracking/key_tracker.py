@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Logits, Mask, Probability, find_outline, find_window
+from isomer.masks import Logits, Mask, Probability, find_outline
 from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
@@ -31,8 +31,6 @@ _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new on
 _MIN_GAIN = 2  # times by which a close-up of a find has to be smaller than the frame to be worth a second look
 _MIN_CONTRAST, _ACROSS = 3, np.ones((5, 5), np.uint8)  # levels by which the sides of a visible outline differ
 _MIN_SHOWN = 0.15  # fraction of an object's outline that is visible; the letters of a title may cross a little of it
-_MAX_LOST = 0.4  # fraction of the objects on which the flow may fail before they count as fast
-_ROOM = 0.18  # that fast objects get on each side, beside the usual margin, as a fraction of their longer side
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
 
 
@@ -47,7 +45,6 @@ class KeyFrameTracker:
         memories: Number of key frames, beside that of its first outline, by which an object is found in the next.
         max_gap: Gap between two key frames that filling may bridge; see `measure_gap`.
         is_generous: Whether a missed part is worse than a wrong one, as it is for hiding.
-        leaves_room: Whether fast objects get a wider close-up. SAM 2 leaves out a wing that opens beyond its border.
     """
 
     def __init__(
@@ -59,12 +56,10 @@ class KeyFrameTracker:
         memories: int = 1,
         max_gap: float = 1.0,
         is_generous: bool = False,
-        leaves_room: bool = False,
     ) -> None:
         self.frames, self._sam, self._side, self._memories, self._max_gap = frames, sam, side, memories, max_gap
         self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
         self._hindsight = Hindsight(frames, self._inertia, only_adds=is_generous)
-        self._leaves_room = leaves_room
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp] = OrderedDict()
         self._finished: FinishedFrame | None = None
 
@@ -139,9 +134,6 @@ class KeyFrameTracker:
         ]
 
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
-        confidence = resize_map(confidence, *nothing.shape)
-        if self._leaves_room and coverage(confidence < 0.5, area) > _MAX_LOST:
-            area[find_window(area, int(_ROOM * max(area[find_window(area)].shape)))] = True
         close_up = (self.find_close_up if is_known else self.close_up)(target, area)
         proposals = close_up.find_all(sought)
         is_sought = not area.any() or close_up.window != WHOLE_FRAME  # if it ends in the whole frame
@@ -158,7 +150,7 @@ class KeyFrameTracker:
             is_complete = all(new or not old for new, old in zip(again, proposals, strict=True))
             if is_complete and not closer.cuts_off(_unite_proposals(again, nothing)):
                 close_up, proposals = closer, again
-        inertia = self._inertia * confidence
+        inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
             if proposal and self._is_shown(proposal.logits, target, gray):
                 logits = proposal.logits
