@@ -193,7 +193,13 @@ def test_header_contains_the_metadata(model: Isomer, tmp_path: Path) -> None:
     with safe_open(path, "pt") as file:
         header = json.loads(file.metadata()["isomer"])
     assert header["metadata"] == {"training data": "synthetic motion"}
-    assert header["config"] == {"encoder": "mobilenet_v2", "fusion": "isomer", "head_width": 8, "hidden": {}}
+    assert header["config"] == {
+        "encoder": "mobilenet_v2",
+        "fusion": "isomer",
+        "head_width": 8,
+        "hidden": {},
+        "head": "mlp",
+    }
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="names are text there")
@@ -565,3 +571,13 @@ def test_create_model_accepts_paths(model: Isomer, published: dict[str, Tensor],
 
 def test_fusion_of_a_random_network_can_be_selected() -> None:
     assert create_model("isomer_mit_b0", pretrained=False, fusion="cst").config.fusion == "cst"
+
+
+def test_a_pyramid_head_loads_and_has_the_size_of_its_input(tmp_path: Path) -> None:
+    model = Isomer(IsomerConfig("mobilenet_v2", head_width=12, head="pyramid")).eval()
+    save_model(model, tmp_path / "model.safetensors")
+    loaded = load_checkpoint(tmp_path / "model.safetensors")
+    assert loaded.config == model.config
+    frame, flow = torch.rand(2, 1, 3, 50, 70)
+    assert loaded(frame, flow).shape == (1, 1, 50, 70)
+    assert torch.equal(loaded(frame, flow), model(frame, flow))

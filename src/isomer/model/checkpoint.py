@@ -224,14 +224,16 @@ def _remove_prefix(state: dict[str, Any]) -> dict[str, Any]:
     return {name.removeprefix(prefix): value for name, value in state.items() if name.startswith(prefix)}
 
 
-def _head_width(state: dict[str, Tensor], path: Path) -> int:
+def _head_width(state: dict[str, Tensor], path: Path, head: object = "mlp") -> int:
     """Read the head's width from its largest kernel, so that no file causes much larger allocations than itself."""
-    name = "decode_head.linear_fuse.conv.weight"
+    name, factor, side = ("rungs.0.merge", 1, 3) if head == "pyramid" else ("linear_fuse", 4, 1)
+    name = f"decode_head.{name}.conv.weight"
     if name not in state:
         raise InputError(f"{path}: tensor '{name}' is missing; {_ACCEPTED}")
     shape = tuple(state[name].shape)
-    if len(shape) != 4 or shape[0] < 4 or shape != (shape[0], 4 * shape[0], 1, 1):
-        raise InputError(f"{path}: tensor '{name}' is {shape} where (W, 4 W, 1, 1) is expected; {_ACCEPTED}")
+    if len(shape) != 4 or shape[0] < 4 or shape != (shape[0], factor * shape[0], side, side):
+        expected = "(W, W, 3, 3)" if head == "pyramid" else "(W, 4 W, 1, 1)"
+        raise InputError(f"{path}: tensor '{name}' is {shape} where {expected} is expected; {_ACCEPTED}")
     return shape[0]
 
 
@@ -258,7 +260,7 @@ def _create_own_network(header: str, state: dict[str, Tensor], path: Path) -> Is
     CHECKPOINT.check(path, content, ("config", "metadata"))
     if config.keys() - IsomerConfig().to_dict().keys():
         raise made_later(path)
-    config["head_width"] = _head_width(state, path)
+    config["head_width"] = _head_width(state, path, config.get("head"))
     try:
         model = Isomer(IsomerConfig.from_dict(config))
     except (ValueError, TypeError) as error:

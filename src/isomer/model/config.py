@@ -8,6 +8,7 @@ from typing import Any, Literal, get_args
 
 EncoderName = Literal["mobilenet_v2", "efficientnet_lite0", "efficientnet_lite2", "mit_b0", "swin_tiny", "dinov2"]
 FusionName = Literal["isomer", "vanilla", "cst", "sgst", "published"]
+HeadName = Literal["mlp", "pyramid"]
 
 
 @dataclass(frozen=True)
@@ -21,21 +22,22 @@ class IsomerConfig:
             in all stages; `published`: as the published code computes it, whose SGST is its projection alone.
         head_width: Number of channels of the head.
         hidden: Number of hidden channels by block, for pruned blocks (see `isomer.training.pruning`).
+        head: `mlp`, as in the paper, or `pyramid`, which refines its map stage by stage and is quicker to train.
 
     Raises:
-        ValueError: The encoder or fusion is unknown, or `hidden` has other values.
+        ValueError: The encoder, fusion or head is unknown, or `hidden` has other values.
     """
 
     encoder: EncoderName = "mobilenet_v2"
     fusion: FusionName = "isomer"
     head_width: int = 64
     hidden: dict[str, int] = field(default_factory=dict)
+    head: HeadName = "mlp"
 
     def __post_init__(self) -> None:
-        if self.encoder not in get_args(EncoderName):
-            raise ValueError(f"unknown encoder {self.encoder!r}; choose from {', '.join(get_args(EncoderName))}")
-        if self.fusion not in get_args(FusionName):
-            raise ValueError(f"unknown fusion {self.fusion!r}; choose from {', '.join(get_args(FusionName))}")
+        for key, names in (("encoder", EncoderName), ("fusion", FusionName), ("head", HeadName)):
+            if (name := getattr(self, key)) not in get_args(names):
+                raise ValueError(f"unknown {key} {name!r}; choose from {', '.join(get_args(names))}")
         if not isinstance(self.hidden, dict) or any(type(width) is not int for width in self.hidden.values()):
             raise ValueError(f"hidden is {self.hidden!r}, not a number for each of some blocks")
 

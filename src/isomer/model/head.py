@@ -1,4 +1,4 @@
-"""SegFormer's all-MLP head (Xie et al., NeurIPS 2021), with two 2x upsamplings to the input's size."""
+"""The heads, which turn the fused maps of the four stages into logits at the input's size."""
 
 from __future__ import annotations
 
@@ -43,8 +43,12 @@ def _double(x: Tensor) -> Tensor:
     return F.pixel_shuffle(F.conv2d(F.pad(x, (1, 1, 1, 1), mode="replicate"), corners), 2)
 
 
+def _alternate(layer: nn.Conv2d) -> None:
+    layer.weight[:, 0::2], layer.weight[:, 1::2] = 1, -1
+
+
 class Head(nn.Module):
-    """Merge four maps at strides 4, 8, 16 and 32 into one logit map at stride 1."""
+    """The head of the paper: SegFormer's all-MLP head (Xie et al., NeurIPS 2021), with two 2x upsamplings."""
 
     def __init__(self, channels: tuple[int, int, int, int], width: int):
         super().__init__()
@@ -59,8 +63,7 @@ class Head(nn.Module):
     @torch.no_grad()
     def enlarge_logits(self) -> None:
         """Start with logits of full range: the few channels of a narrow head take many steps to reach it."""
-        weight = self.linear_saliency_pred.weight.view(-1)
-        weight[0::2], weight[1::2] = 1, -1
+        _alternate(self.linear_saliency_pred)
 
     def forward(self, c1: Tensor, c2: Tensor, c3: Tensor, c4: Tensor) -> Tensor:
         """Return logits [B, 1, H, W] from maps [B, C_i, H / s_i, W / s_i], s = 4, 8, 16, 32."""
@@ -76,3 +79,45 @@ class Head(nn.Module):
         x = F.relu(self.linear_fuse.bn(x))
         x = self.linear_project(_enlarge(x, 2))
         return _double(self.linear_saliency_pred(x))
+
+
+class _Rung(nn.Module):
+    """Doubles the resolution of a map, and merges the stage that has the new resolution into it."""
+
+    def __init__(self, inputs: int, stage: int, outputs: int):
+        super().__init__()
+        self.narrow, self.spread = nn.Conv2d(inputs, outputs, 1), nn.Conv2d(inputs, 4 * outputs, 1, bias=False)
+        nn.init.zeros_(self.spread.weight)  # it starts as bilinear upsampling, from which it learns faster
+        self.project = nn.Conv2d(stage, outputs, 1)
+        self.merge = _ConvNormReLU(outputs, outputs, 3)
+
+    def forward(self, x: Tensor, stage: Tensor) -> Tensor:
+        larger = _enlarge(self.narrow(x), 2) + F.pixel_shuffle(self.spread(x), 2)
+        merged: Tensor = self.merge(larger + self.project(stage))
+        return merged
+
+
+class PyramidHead(nn.Module):
+    """A head that refines its map stage by stage, from coarse to fine, with half as many channels each time.
+
+    A cell learns what to give to each of its four quarters. So it can tell where in it a thin thing lies, which the
+    bilinear upsampling of `Head` cannot.
+    """
+
+    def __init__(self, channels: tuple[int, int, int, int], width: int):
+        super().__init__()
+        widths = channels[3], width, max(width // 2, 1), max(width // 4, 1)
+        self.rungs = nn.ModuleList(map(_Rung, widths[:3], channels[2::-1], widths[1:]))
+        self.predict = nn.Conv2d(widths[3], 4, 1)
+
+    @torch.no_grad()
+    def enlarge_logits(self) -> None:
+        """See `Head.enlarge_logits`."""
+        _alternate(self.predict)
+
+    def forward(self, c1: Tensor, c2: Tensor, c3: Tensor, c4: Tensor) -> Tensor:
+        """See `Head.forward`."""
+        x = c4
+        for rung, stage in zip(self.rungs, (c3, c2, c1), strict=True):
+            x = rung(x, stage)
+        return _double(F.pixel_shuffle(self.predict(x), 2))

@@ -9,7 +9,7 @@ from isomer.model.config import IsomerConfig
 from isomer.model.encoders import ENCODERS, Encoder
 from isomer.model.encoders.frozen import FrozenDinov2, SmallFlowEncoder
 from isomer.model.fusion import CST, SGST, Projection, RepeatedSGST, Vanilla
-from isomer.model.head import Head
+from isomer.model.head import Head, PyramidHead
 from isomer.model.hidden import narrow
 
 _TOKENS = (121, 121, 121, 30)  # merged tokens of an SGST by stage, in 3 and 4 as published
@@ -52,7 +52,7 @@ class Isomer(nn.Module):
         stages = [create(fusion, channels[stage], stage) for stage, fusion in enumerate(_FUSIONS[config.fusion])]
         # Not a list, for the names in published checkpoints.
         self.fusion_module0, self.fusion_module1, self.fusion_module2, self.fusion_module3 = stages
-        self.decode_head = Head(channels, config.head_width)
+        self.decode_head = (Head if config.head == "mlp" else PyramidHead)(channels, config.head_width)
         if is_narrow:
             self.decode_head.enlarge_logits()
         narrow(self, config.hidden)

@@ -49,7 +49,7 @@ _SWIN_TINY = HubFile(
 
 def build_model(config: ModelConfig) -> Isomer:
     """Build the network with its initial weights; frozen parts have no gradients."""
-    architecture = IsomerConfig(config.encoder, config.fusion, config.head_width)
+    architecture = IsomerConfig(config.encoder, config.fusion, config.head_width, head=config.head)
     model = Isomer(architecture)
     if config.encoder_weights is not None:
         path = config.encoder_weights

@@ -15,7 +15,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_valida
 
 from isomer.errors import InputError, brief, reword_pydantic, suggestion
 from isomer.media.images.files import read_bytes
-from isomer.model.config import EncoderName, FusionName
+from isomer.model.config import EncoderName, FusionName, HeadName
 from isomer.system.files import decode_text
 
 Fraction = Annotated[float, Field(ge=0, le=1)]
@@ -33,8 +33,9 @@ class _Section(BaseModel):
 class ModelConfig(_Section):
     """The network and its initial weights."""
 
-    encoder: EncoderName = "mobilenet_v2"  # see `isomer.model.config.IsomerConfig`, also for the next two
+    encoder: EncoderName = "mobilenet_v2"  # see `isomer.model.config.IsomerConfig`, also for the next three
     fusion: FusionName = "isomer"
+    head: HeadName = "mlp"
     head_width: Positive = 64
     encoder_weights: Path | None = None  # file with ImageNet weights for both encoders, or the Hub's name of Swin-T
     # weights of the whole network: a checkpoint of the same architecture, or a model of the package

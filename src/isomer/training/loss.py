@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import torch
 import torch.nn.functional as F
 from torch import Tensor
 
@@ -61,6 +62,7 @@ def heat_map_loss(heat_maps: Sequence[Tensor], target: Tensor, known: Tensor) ->
 
 def _local_mean(image: Tensor, windows: Sequence[tuple[int, int]]) -> Tensor:
     """Return the mean of the window around each pixel, as far as it is in the image."""
+    image = image.transpose(0, 1).contiguous(memory_format=torch.channels_last)  # a CPU pools channels side by side
     for size in windows:
         image = F.avg_pool2d(image, size, 1, (size[0] // 2, size[1] // 2), count_include_pad=False)
-    return image
+    return image.transpose(0, 1).contiguous()
