@@ -1,12 +1,13 @@
 # The network on frozen DINOv2, trained only on data that allows commercial use.
 #   configs/isomer_dinov2/label.sh SOURCES data
 #   isomer train configs/isomer_dinov2.yaml data.root=data
-# A run that has not reached its last 3000 steps is prolonged by --resume and a larger optimizer.steps.
+# A run that has not reached its last 2000 steps is prolonged by --resume and a larger optimizer.steps.
 output: runs/isomer_dinov2
 log_every: 25
 save_every: 50
 model:
   encoder: dinov2
+  head: pyramid
   head_width: 64
 data:
   root: data
@@ -44,17 +45,17 @@ data:
   drop_motion: 0.12
   motion_from_frame: 0.0
   reuse: 8
-  cache: features  # about 20 GB
+  cache: features  # about 13 GB
   workers: 0
 optimizer:
-  steps: 16000
+  steps: 10000  # about 13 hours on one core
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
   learning_rate: 1.5e-3
   encoder_learning_rate: 1.5e-3  # what is trained of the encoders starts from random weights
   weight_decay: 0.05
   warmup: 100
   schedule: trapezoid
-  decay: 3000
+  decay: 2000
   ema: 0.998
 loss:
   boundary: 4  # or a thin held thing would count for almost nothing

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Creates the data of isomer_dinov2.yaml; run it again to continue.   usage: label.sh SOURCES DATA
 # SOURCES has the pictures in free/<set>, the clips in clips, and static/ccp, static/ccp-large, video/omnimatte and video/davis-train.
-# A set's masks have been checked on their sheets if it has a file in review. Check the others before you train on them.
+# The files in review have what was rejected or corrected on the sheets of each set.
 set -eu
 lists=$(dirname "$(realpath "$0")") sources=$(realpath "$1")
 mkdir -p "$2" && cd "$2"
