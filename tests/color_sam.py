@@ -31,6 +31,10 @@ class ColorSam:
         colors = np.where(np.ptp(small, axis=2) > 70, is_high @ (1, 2, 4), 0)
         return Features(colors, colors, colors < 0)
 
+    def find_hair(self, features: Features) -> NDArray[np.float32]:
+        """What is red is hairy."""
+        return cv2.resize(np.float32(features.fine == 1), (28, 28), interpolation=cv2.INTER_AREA)
+
     def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
         inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
         return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())

@@ -10,8 +10,9 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, SlowToSee, render_
 from isomer import Segmenter, segment_video
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
-from isomer.batch.shards import split
+from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
+from isomer.pipeline.store import append_maps
 from isomer.pipeline.stored_parts import list_parts
 from isomer.results import Results
 from isomer.stream.loop import MapTask
@@ -91,6 +92,32 @@ def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path,
     files, expected = (sorted(Path(output).iterdir()) for output in (joined, tmp_path / "whole"))
     assert (cv2.imread(str(files[0]), 0)[truths[0] == 2] > 127).mean() > 0.7
     assert [path.read_bytes() for path in files] == [path.read_bytes() for path in expected]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("tracking", "start"), [(448, INTERVAL), (0, 100)])
+def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, monkeypatch, tracking, start):
+    box = MovingBox(RED, (60, 100), lambda n: (20 + 2 * abs(n % 120 - 60), 50))
+    write_images(tmp_path / "clip", [frame for frame, _ in render_boxes([box], start + 130)])
+    worker, video = BatchWorker(BatchOptions()), Video(tmp_path / "clip", tmp_path / "out")
+    worker._stream = Segmenter(backend=RedBackend(), tracking=tracking, detail=0, size=128)._stream
+    shard, drawn = Shard(start, None, bool(tracking), start), []
+
+    def append(maps, *stored):
+        drawn.append(maps.frame.index)
+        if len(drawn) == 120:
+            raise KeyboardInterrupt
+        append_maps(maps, *stored)
+
+    worker.segment_shard(video, tmp_path / "whole", shard)
+    monkeypatch.setattr("isomer.batch.worker.append_maps", append)
+    with pytest.raises(KeyboardInterrupt):
+        worker.segment_shard(video, tmp_path / "stopped", shard)
+    worker.segment_shard(video, tmp_path / "stopped", shard)
+    assert drawn[120] >= start + 48
+    [whole], [stopped] = (map(Results.open, (tmp_path / name).iterdir()) for name in ("whole", "stopped"))
+    assert stopped.frame_times == whole.frame_times
+    assert all(map(np.array_equal, stopped.maps, whole.maps))
 
 
 def test_a_video_with_ids_never_begins_anew(color_sam):

@@ -133,7 +133,7 @@ def test_the_store_is_private_and_has_only_maps(store):
     [entry] = store.iterdir()
     assert os.name == "nt" or stat.S_IMODE(store.stat().st_mode) == 0o700
     with zipfile.ZipFile(*entry.iterdir()) as files:
-        assert {Path(name).parts[0] for name in files.namelist()} == {"maps", "frames.jsonl", "beginnings.json"}
+        assert {Path(name).parts[0] for name in files.namelist()} == {"maps", "hair", "frames.jsonl", "beginnings.json"}
 
 
 def test_damage_never_changes_the_masks(store, loads):

@@ -80,7 +80,7 @@ def test_runs_that_are_killed_at_random_moments_go_on_to_the_same_masks(caplog, 
     assert "found late" in caplog.text
     rng, starts = np.random.default_rng(0), []
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-    for moment in rng.integers(105, 190), rng.integers(205, 260), None:  # about one file is renamed for each frame
+    for moment in 2 * rng.integers(105, 190), 2 * rng.integers(205, 260), None:  # two files are renamed for each frame
         command = [sys.executable, __file__, str(moment or -1), *COMMAND, "-o", "out"]
         run = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         assert run.returncode == (9 if moment else 0), run.stderr

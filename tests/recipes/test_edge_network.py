@@ -7,9 +7,11 @@ import pytest
 import torch
 from safetensors.torch import load_file
 
+from isomer.media.images.files import write_image
 from isomer.networks.edges import TILE
 from isomer.recipes.edges.hair import add_hair
 from isomer.recipes.edges.network import EdgeNetwork
+from isomer.recipes.edges.photographs import Photograph, read_photographs
 from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
 from isomer.recipes.edges.scenes import SIDE, SceneMaker
 from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
@@ -25,16 +27,34 @@ def test_the_file_in_the_package_is_the_checkpoint(backend, name, part, images):
     network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / f"{name}.safetensors"))
     ramp = np.tile(np.linspace(0, 255, TILE).astype(np.uint8), (TILE, 1))
     tiles = np.stack([np.dstack([image[40 : 40 + TILE, 60 : 60 + TILE], ramp]) for image in images[:2]])
-    inputs = {"tiles": tiles, "last": np.stack([np.dstack([ramp[:, ::-1], ramp.T])] * 2)}
+    inputs = {"tiles": tiles, "last": np.stack([np.dstack([ramp[:, ::-1], ramp.T])] * 2), "hair": tiles[..., 3:].copy()}
     with torch.no_grad():
         expected = network(*map(torch.from_numpy, inputs.values()))
     np.testing.assert_allclose(load_network("edges", Runtime(backend), part)(inputs)[0], expected, atol=0.05)
 
 
-def test_alpha_beyond_a_pure_pixel_is_no_error():
-    truth = torch.tensor([0.0, 1, 0.5, 0])[:, None, None, None].expand(4, 1, TILE, TILE)
-    alpha = torch.tensor([-3.0, 2, 0.5, 0.5])[:, None, None, None].expand(4, 1, TILE, TILE)
-    np.testing.assert_allclose(compute_errors(alpha, truth), [0, 0, 0, 0.5 + 0.25], atol=1e-5)
+def test_alpha_beyond_a_pure_pixel_is_no_error_and_nor_is_any_alpha_where_none_is_known():
+    rows = [(-3, 0, 0, 255), (2, 255, 0, 255), (0.2, 51, 0, 255), (0.5, 0, 0, 255), (0.5, 0, 255, 255), (0.5, 0, 0, 0)]
+    alpha, truth, hair, known = torch.tensor(rows).T[..., None, None].expand(4, len(rows), TILE, TILE)
+    targets = torch.stack([*[0 * truth] * 3, truth, 0 * truth, hair, known], -1).byte()
+    np.testing.assert_allclose(compute_errors(alpha[:, None], targets), [0, 0, 0, 0.5, 0.5 + 0.25, 0], atol=1e-5)
+
+
+def test_the_hair_of_a_photograph_comes_from_its_mask_or_from_its_name(tmp_path):
+    names = {"dog": "dog", "cup": "cup", "walk": "dog,person", "model": "person"}
+    mask = np.pad(np.full((4, 4), 255, np.uint8), 2)
+    for name in names:
+        write_image(tmp_path / "images" / f"{name}.png", np.dstack([mask] * 3))
+        write_image(tmp_path / "masks" / f"{name}.png", mask)
+    write_image(tmp_path / "hair" / "model.png", np.triu(mask))
+    (tmp_path / "labels.tsv").write_text("".join(f"0\t{name}\tkept\t{things}\n" for name, things in names.items()))
+    found = read_photographs((tmp_path / "images" / f"{n}.png", tmp_path / "masks" / f"{n}.png") for n in names)
+    assert [(np.count_nonzero(p.hair), p.is_hair_known) for p in found] == [
+        (16, True),
+        (0, True),
+        (0, False),
+        (10, True),
+    ]
 
 
 def test_hair_adds_soft_pixels_around_an_object_and_may_have_gaps_near_its_outline():
@@ -62,18 +82,21 @@ def test_the_tracker_maps_a_scene_and_the_frame_before(scene, seed):
 def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
     monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
-    pool = ScenePool(SceneMaker([scene.render(0)], [], map_by_stream), tmp_path / "scenes")
+    image, mask = scene.render(0)
+    pool = ScenePool(SceneMaker([Photograph(image, mask, 0 * mask, True)], [], map_by_stream), tmp_path / "scenes")
     torch.manual_seed(0)
     untrained = EdgeNetwork().eval()
     for steps in (30, 60):
         trained = train(deepcopy(untrained), pool, steps, tmp_path / "edges.safetensors")
     assert [line.split()[1] for line in capsys.readouterr().out.splitlines()] == ["30/30", "60/60"]
     # On the same samples: the losses that it prints differ more by their samples than by so few steps.
-    tiles, targets, _, _ = map(torch.cat, zip(*map(pool.draw_batch, range(61, 71)), strict=True))
+    tiles, targets, *_ = map(torch.cat, zip(*map(pool.draw_batch, range(61, 71)), strict=True))
     with torch.no_grad():
         before, after = (
-            compute_errors(enlarge(network(tiles, 0 * tiles[..., :2]), targets), targets[:, None, ..., 3] / 255).mean()
+            compute_errors(
+                enlarge(network(tiles[..., :4], 0 * tiles[..., :2], tiles[..., 4:]), targets), targets
+            ).mean()
             for network in (untrained, trained)
         )
     assert after < 0.97 * before
-    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 14)
+    assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 18)

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from itertools import repeat
+from itertools import product, repeat
 
 import cv2
 import numpy as np
@@ -46,21 +46,6 @@ def test_a_shifted_outline_is_aligned_with_the_image(size: tuple[int, int], edge
     assert after < 0.25 * before
 
 
-def test_wisps_are_kept_only_where_they_touch_a_tracked_object(monkeypatch: pytest.MonkeyPatch) -> None:
-    def take_what_is_red(batch: dict) -> list[np.ndarray]:
-        alpha = (batch["tiles"][..., 0] > 127).astype(np.float32)
-        return [np.stack([alpha, 0 * alpha], 1)]
-
-    monkeypatch.setattr("isomer.stream.edge_refiner.load_network", lambda *_, **__: take_what_is_red)
-    image, disc = draw_disc(120, 160)
-    hair, line = np.s_[14:22, 79:82], np.s_[14:17, 86:94]
-    image[hair] = image[line] = 220
-    mask = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0, ""), coarsen(disc)).mask()
-    assert mask[hair].all()
-    assert not mask[line].any()
-    assert refine(image, coarsen(disc)).mask()[line].all()
-
-
 def test_short_tasks_share_a_network_and_videos_do_not(monkeypatch: pytest.MonkeyPatch) -> None:
     EdgeRefiner("refined", keeps_network=True).warm_up()
     loaded = []
@@ -102,6 +87,30 @@ def test_an_outline_that_a_user_drew_stays_unless_a_matte_is_requested() -> None
     drawn = probability_to_uint8(np.roll(disc, 3, axis=1))
     assert np.array_equal(refine(image, drawn).alpha_values(), drawn)
     assert np.abs(refine(image, drawn, "matte").alpha - disc).sum() < 0.8 * np.abs(drawn / 255 - disc).sum()
+
+
+def test_the_tracker_s_outline_is_softer_where_the_network_is_told_of_hair() -> None:
+    soft = {0: 0, 255: 0}
+    for seed, hair in product(range(3), soft):
+        image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), "hair", (427, 240)).expose(3)
+        refined = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0, ""), coarsen(alpha), np.uint8([[hair]]))
+        soft[hair] += np.count_nonzero((refined.alpha_values() > 12) & (refined.alpha_values() < 243))
+    assert soft[255] > 1.15 * soft[0]
+
+
+def test_a_drawn_rope_stays_and_leaves_the_outline_beside_it_to_the_network() -> None:
+    image, disc = draw_disc(200, 320)
+    values, rope = coarsen(np.roll(disc, 3, axis=1)), np.zeros(disc.shape, np.uint8)
+    for start, end in (60, 20), (100, 100), (140, 180):
+        cv2.line(rope, (205, start), (315, end), 255, 2)
+    without, with_rope = (refine(image, each).alpha_values() for each in (values, values | rope))
+    assert with_rope[rope > 0].min() == 255
+    is_beside = cv2.dilate(rope, np.ones((9, 9))) == 0
+    errors = [
+        np.abs(alpha / 255 - disc)[20:180, 200:][is_beside[20:180, 200:]].sum()
+        for alpha in (without, with_rope, values)
+    ]
+    assert errors[1] - errors[0] < 0.25 * (errors[2] - errors[0])
 
 
 def test_a_steep_and_certain_map_is_aligned_too() -> None:

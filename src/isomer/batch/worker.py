@@ -8,10 +8,10 @@ import shutil
 import time
 import warnings
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
-from itertools import islice, takewhile
+from itertools import islice
 from pathlib import Path
 
 from isomer.batch.inputs import Video
@@ -32,11 +32,12 @@ from isomer.pipeline import identify_objects, read_results, write_outputs
 from isomer.pipeline.late_objects import trace_back
 from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
-from isomer.pipeline.store import append_maps, load_stream
-from isomer.pipeline.stored_parts import append_part, is_intact, list_parts, save_part
+from isomer.pipeline.reuse import compute_key
+from isomer.pipeline.store import append_maps, continue_task, load_stream
+from isomer.pipeline.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.stream.frame_maps import Beginnings
+from isomer.stream.frame_maps import Beginnings, FrameMaps
 from isomer.stream.loop import MapTask
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 
@@ -137,24 +138,49 @@ class BatchWorker:
         return self._write(video, lambda outputs: segment_to_outputs(frames, outputs, options, self._stream))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
-        """Segment a shard into `folder`, unless it is there; see `isomer.batch.shards`."""
+        """Segment a shard into `folder`, unless it is there, or go on with it; see `isomer.batch.shards`."""
         options, archive = self._options, folder / f"{shard.start}.zip"
         if is_intact(archive) or shard.start < max(list_parts(folder).values(), default=0):
             return ShardResult()
         folder.mkdir(parents=True, exist_ok=True)
-        (start, stop), stride = shard.needed, options.stride
-        source = open_frames(video.path, options.max_pixels, fps=options.fps)
-        frames = islice(read_frames(source, start * stride, stop and stop * stride), 0, None, stride)
-        stream = self._stream.draw_maps(frames, MapTask(has_objects=options.needs_ids, first_position=start))
-        numbered = enumerate(islice(stream, shard.start - start, None), shard.start)
-        own = takewhile(lambda item: not shard.ends_before(item[0], item[1].is_restart), numbered)
-        with Results() as results, closing(stream):
-            beginnings = Beginnings()
-            for _, maps in own:
-                append_maps(maps, results, beginnings, shard.start)
+        unfinished = folder / f"{shard.start}-{compute_key(options, None)}"
+        unfinished.mkdir(exist_ok=True)
+        work, beginnings = StoredWork(unfinished), Beginnings()
+        with Results() as results:
+            results.is_tracked = shard.is_tracked
+            state_file = work.restore_parts(results, beginnings)
+            with closing(self._draw_rest(video, shard, results, work, state_file)) as drawn:
+                for maps in drawn:
+                    append_maps(maps, results, beginnings)
+                    work.save_part(results, beginnings)
             with atomic_path(archive) as temporary, report_write_errors(archive):
-                save_part(temporary, results, beginnings)
+                save_part(temporary, results, beginnings.shift(shard.start))
+        shutil.rmtree(unfinished, ignore_errors=True)
         return ShardResult()
+
+    def _draw_rest(
+        self, video: Video, shard: Shard, results: Results, work: StoredWork, state_file: Path | None
+    ) -> Generator[FrameMaps, None, None]:
+        """Yield the maps of a shard that its results lack."""
+        options, stride, position = self._options, self._options.stride, shard.start + len(results)
+
+        def save_state(at: int, write: Callable[[Path], None]) -> None:
+            if at > shard.start:
+                work.save_state(at - shard.start, write)
+
+        # Without the tracker, the rest of a shard is a shard too.
+        first, stop = (shard if shard.is_tracked else replace(shard, start=position)).needed
+        task = MapTask(options.needs_ids, first_position=first, save_state=save_state)
+        if state_file:
+            task = continue_task(task, results, state_file, options, shard.start)
+        source = open_frames(video.path, options.max_pixels, fps=options.fps)
+        frames = islice(read_frames(source, task.first_position * stride, stop and stop * stride), 0, None, stride)
+        with closing(self._stream.draw_maps(frames, task)) as stream:
+            for number, maps in enumerate(stream, task.start or first):
+                if number >= position:
+                    if shard.ends_before(number, maps.is_restart):
+                        return
+                    yield maps
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
         """Write the outputs of a video from its finished shards, and remove their folder."""

@@ -9,6 +9,9 @@ from numpy.typing import NDArray
 TILE = 64
 """Side of the network's tiles in pixels."""
 
+INPUT_CHANNELS = {"tiles": 4, "last": 2, "hair": 1}
+"""Channels of each input; the card describes them."""
+
 SLOPE_UNIT = 4.0
 """Change of alpha from black to white where the network's slope is 1."""
 

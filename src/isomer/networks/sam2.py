@@ -15,10 +15,11 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Logits
+from isomer.masks import Logits, Probability, to_probability
 from isomer.runtime import Runtime
 from isomer.runtime.machine import count_streams
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
+from isomer.weights import NETWORKS
 
 SIDE_STEP = 224
 """Side in pixels of the encoder's largest attention window; the side of its input is a multiple."""
@@ -64,6 +65,12 @@ class Features(NamedTuple):
         """Side of the masks that the network returns, a quarter of the image's."""
         return int(self.fine.shape[-1])
 
+    def describe_cells(self) -> NDArray[np.float32]:
+        """Return those of strides 8 and 16 for each cell of stride 8, [h, w, channels]."""
+        middle, coarse = (level[0].transpose(1, 2, 0) for level in (self.middle, self.coarse))
+        halves = (cv2.resize(half, middle.shape[:2]) for half in np.split(coarse, 2, 2))  # OpenCV takes 128 channels
+        return np.dstack([middle, *halves])
+
 
 class Proposal(NamedTuple):
     """One of the network's answers."""
@@ -90,6 +97,7 @@ class Sam2:
         load, streams = partial(load_network, "sam2", runtime), count_streams()
         self._large = {part: load(part, is_light=part in _LIGHT_PARTS) for part in _PARTS}
         self._small = {part: load(part, threads=streams, streams=streams, is_light=True) for part in _PARTS}
+        self._hair_layer = np.load(str(NETWORKS["sam2"].locate("hair.npy")))
 
     def with_own_encoder(self) -> Sam2:
         """Return the network for a side that is rarely needed: its 250 MB are free again once it is dropped."""
@@ -101,6 +109,10 @@ class Sam2:
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         """Return the features of an RGB image, uint8 [H, W, 3], resized to a square; this is the slowest step."""
         return Features(*self._get_part("encoder", side)({"image": _to_square(image, side)}))
+
+    def find_hair(self, features: Features) -> Probability:
+        """Return the probability of hair or fur in each cell of stride 8; it means nothing away from an object."""
+        return to_probability(features.describe_cells() @ self._hair_layer[:-1] + self._hair_layer[-1])
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         """Return features in which `decode` finds the object of references and of recent frames, nearest first."""

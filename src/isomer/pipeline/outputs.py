@@ -180,10 +180,10 @@ def read_results(
     def refine(frame: Frame, position: int) -> SegmentedFrame:
         frame, values = frame.replace(picture=results.pictures[position]), maps[position]
         if not results.has_old_edges or options.edges == "map":
-            return refine_edges(frame, values)
+            return refine_edges(frame, values, results.read_hair(position))
         from isomer._legacy.edges import restore_old_edges
 
-        return restore_old_edges(refine_edges(frame, values), values, options.window)
+        return restore_old_edges(refine_edges(frame, values, None), values, options.window)
 
     refined: Iterator[SegmentedFrame]
     if positions is None:

@@ -159,14 +159,10 @@ class Store(ExitStack):
             shots = set(beginnings.shots)
             for position, frame in zip(range(start), frames, strict=False):
                 marked = frame.replace(picture=results.pictures[position])
-                yield FrameMaps(marked, results.maps[position], results.main_maps[position], position in shots)
-            first = max(start - count_warm_up(self.options.preset_values), 0)
-            while first and not results.maps[first].any():  # a cut is found only if no blank frame comes first
-                first -= ANCHOR_INTERVAL
-            frames = seek_frames(frames, results.frame_times[first].index)
-            task = task._replace(
-                first_position=first, start=start, state_file=state_file, pictures=results.pictures[first:]
-            )
+                stored = results.maps[position], results.main_maps[position]
+                yield FrameMaps(marked, *stored, position in shots, hair=results.read_hair(position))
+            task = continue_task(task, results, state_file, self.options)
+            frames = seek_frames(frames, results.frame_times[task.first_position].index)
         else:
             task = task._replace(search=self._search())
         with closing(self.stream.draw_maps(frames, task)) as drawn:
@@ -249,13 +245,27 @@ def plan_segmenting(frames: Iterable[Frame], options: VideoOptions) -> None:
     plan_frames(SEGMENTING, frames, (options.preset_values.tracking / QualityPreset.tracking) ** 2 or 0.4)
 
 
-def append_maps(maps: FrameMaps, results: Results, beginnings: Beginnings, first_position: int = 0) -> None:
+def continue_task(
+    task: MapTask, results: Results, state_file: Path | None, options: VideoOptions, origin: int = 0
+) -> MapTask:
+    """Return the task that goes on after the frames of a stopped one, whose results begin at the position `origin`."""
+    first = len(results) - count_warm_up(options.preset_values)
+    while first > 0 and not results.maps[first].any():  # a cut is found only if no blank frame comes first
+        first -= ANCHOR_INTERVAL
+    if first >= 0 or not origin:  # or else it reads from the same frame as before
+        task = task._replace(first_position=origin + max(first, 0), pictures=results.pictures[max(first, 0) :])
+    return task._replace(start=origin + len(results), state_file=state_file)
+
+
+def append_maps(maps: FrameMaps, results: Results, beginnings: Beginnings) -> None:
     """Store the maps of the next frame, its labels if the tracker has given IDs, and what begins in it."""
     position = len(results)
-    results.append(FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values, maps.frame.picture)
+    results.append(
+        FrameTime(maps.frame.index, maps.frame.time), maps.values, maps.main_values, maps.frame.picture, maps.hair
+    )
     if maps.owners is not None:
         results.store_labels(position, maps.to_labels(results.threshold))
-    beginnings.add(first_position + position, maps)
+    beginnings.add(position, maps)
 
 
 def _warn_if_hiding_by_id(options: VideoOptions) -> None:

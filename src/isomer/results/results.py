@@ -5,7 +5,8 @@
     maps/00000.png      probability map of all objects times 255
     main/00000.png      the same without bystanders, for frames that have some
     objects/00000.png   object IDs, at the size of `isomer.objects.video_objects.label_shape`
-    corrections/1/      the same three folders, with the frames that the first correction has changed
+    hair/00000.png      coarse map of hair and fur times 255, for frames in which the tracker has found the objects
+    corrections/1/      the first three folders, with the frames that the first correction has changed
 
 `result_files` reads and writes these files, and `history` adds the steps of corrections.
 """
@@ -36,7 +37,7 @@ from isomer.results.result_files import DAMAGE, ResultFiles
 from isomer.results.step import Step
 
 _FRAMES, _STATE = "frames.jsonl", "results.json"
-_MAPS, _MAIN, _LABELS = "maps", "main", "objects"
+_MAPS, _MAIN, _LABELS, _HAIR = "maps", "main", "objects", "hair"
 
 
 class Results:
@@ -61,7 +62,7 @@ class Results:
 
     def __init__(self, folder: Path | None = None, threshold: float = 0.5) -> None:
         self._reset(ResultFiles(folder), threshold)
-        for name in (_MAPS, _MAIN, _LABELS, "corrections"):
+        for name in (_MAPS, _MAIN, _LABELS, _HAIR, "corrections"):
             self._files.remove_folder(name)
         self._files.remove(_STATE)
         self._files.write(_FRAMES, b"")
@@ -190,6 +191,11 @@ class Results:
             raise ArgumentError("frame", index, f"not among the segmented frames; use one of {known}")
         return indices.index(index)
 
+    def read_hair(self, position: int) -> NDArray[np.uint8] | None:
+        """Return a frame's `FrameMaps.hair`, which no correction changes."""
+        name = _file_name(0, _HAIR, position)
+        return self._decode(name) if name in self._files else None
+
     def has_bystanders(self, position: int) -> bool:
         """Return whether `maps` and `main_maps` differ in a frame."""
         return self._find(_MAIN, position) != self._find(_MAPS, position)
@@ -213,8 +219,11 @@ class Results:
         values: NDArray[np.uint8],
         main_values: NDArray[np.uint8] | None = None,
         picture: Window | None = None,
+        hair: NDArray[np.uint8] | None = None,
     ) -> None:
         """Add a frame with its probability map times 255, and that without bystanders if it has some."""
+        if hair is not None:
+            self._files.write(_file_name(0, _HAIR, len(self)), encode_image(hair))
         self._store_maps(0, len(self), values, main_values)
         self._files.append(_FRAMES, _format_line(frame_time, picture))
         self.frame_times.append(frame_time)
@@ -285,7 +294,9 @@ class Results:
         return _file_name(number, kind, position)
 
     def _read(self, kind: str, position: int) -> NDArray[np.uint8]:
-        name = self._find(kind, position)
+        return self._decode(self._find(kind, position))
+
+    def _decode(self, name: str) -> NDArray[np.uint8]:
         return decode_gray(self._read_file(name), str(self._files.root / name))
 
     def _read_file(self, name: str) -> bytes:
@@ -298,7 +309,7 @@ class Results:
         """Yield the name and the content of each file of the layout; a zip of somebody else may have others."""
         for number in range(max(len(self.steps) + len(self.undone), 1)):
             for position in self.changed_positions(number):
-                names = (_file_name(number, kind, position) for kind in (_MAPS, _MAIN, _LABELS))
+                names = (_file_name(number, kind, position) for kind in (_MAPS, _MAIN, _LABELS, _HAIR))
                 yield from ((name, self._read_file(name)) for name in names if name in self._files)
         yield _FRAMES, self._format_lines()
         if self.has_objects:
@@ -307,7 +318,7 @@ class Results:
     def _read_frames(self, start: int, new_start: int) -> Iterator[tuple[str, bytes]]:
         """Yield the same for the frames of the first step from a position on, with names that count from another."""
         for number, position in enumerate(range(start, len(self)), new_start):
-            for kind in _MAIN, _LABELS, _MAPS:
+            for kind in _MAIN, _LABELS, _HAIR, _MAPS:
                 if (name := _file_name(0, kind, position)) in self._files:
                     yield _file_name(0, kind, number), self._read_file(name)
 

@@ -106,7 +106,7 @@ def _detail() -> Inputs:
 def _edges() -> Inputs:
     tile = np.dstack([_image(64, 64), 255 * _probability(64, 64)]).astype(np.uint8)
     tiles = np.stack([tile, tile[::-1]])
-    return {"tiles": tiles, "last": tiles[..., [3, 3]].copy()}
+    return {"tiles": tiles, "last": tiles[..., [3, 3]].copy(), "hair": tiles[..., 3:].copy()}
 
 
 def _sam2_decoder() -> Inputs:

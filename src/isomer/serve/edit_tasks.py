@@ -197,7 +197,7 @@ def _correct_alone(job: EditedJob, position: int) -> tuple[Frame, Results]:
         [frame] = read_frames(open_upload(job.folder, job.limits), position, position + 1)
         growing, results = Results.open(job_results(job.folder)), Results(threshold=job.options.threshold)
         maps = growing.maps[position], growing.main_maps[position]
-        results.append(growing.frame_times[position], *maps, growing.pictures[position])
+        results.append(growing.frame_times[position], *maps, growing.pictures[position], growing.read_hair(position))
         identify_objects([frame], results)
         with job.open_session([frame], results, job.options) as session:
             for correction in job.corrections:

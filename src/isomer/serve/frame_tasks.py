@@ -44,7 +44,7 @@ def render_picture(folder: Path, limits: Limits, position: int, options: VideoOp
         source, results = open_upload(folder, limits), Results.open(job_results(folder))
         values, refiner = select_maps(results, options)[position], load_refiner(results.is_tracked, options.edges)
         [frame] = open_preview(folder).frames({position})
-        return encode_picture(render_preview(frame, source, values, refiner), source)
+        return encode_picture(render_preview(frame, source, values, refiner, results.read_hair(position)), source)
 
 
 def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions, report: Report) -> bytes:

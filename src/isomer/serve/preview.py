@@ -151,11 +151,15 @@ def preview_size(source: Source) -> tuple[int, int]:
 
 
 def render_preview(
-    frame: Frame, source: Source, values: NDArray[np.uint8], refine_edges: EdgeRefiner
+    frame: Frame,
+    source: Source,
+    values: NDArray[np.uint8],
+    refine_edges: EdgeRefiner,
+    hair: NDArray[np.uint8] | None = None,
 ) -> SegmentedFrame:
     """Return a segmented frame of the preview's size."""
     image = _resize(frame.image, preview_size(source))
-    return refine_edges(frame.replace(image=image, load_image16=None), values)
+    return refine_edges(frame.replace(image=image, load_image16=None), values, hair)
 
 
 def load_refiner(is_tracked: bool, edges: str = VideoOptions.edges) -> EdgeRefiner:

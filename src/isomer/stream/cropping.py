@@ -74,7 +74,11 @@ def restore_maps(maps: FrameMaps) -> FrameMaps:
     owners = maps.owners
     if owners is not None:
         owners = resize_labels(place_in_frame(owners, window, whole, cv2.INTER_NEAREST), label_shape(whole))
-    return maps._replace(frame=whole, values=values, main_values=main_values, owners=owners)
+    hair = maps.hair
+    if hair is not None:
+        size = np.ceil(np.multiply(hair.shape[::-1], whole.size) / maps.frame.size).astype(int).tolist()
+        hair = np.asarray(cv2.resize(place_in_frame(hair, window, whole), size), np.uint8)
+    return maps._replace(frame=whole, values=values, main_values=main_values, owners=owners, hair=hair)
 
 
 def place_in_frame(

@@ -27,14 +27,14 @@ from isomer.masks import (
     join_windows,
     locate_window,
     probability_from_uint8,
-    touched_regions,
 )
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
 from isomer.media.images.tiles import max_pool
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
-from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
@@ -52,12 +52,11 @@ _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from 
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
+_LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
 # The tracker's outline runs inside loose hair. Where a second run can take back what is too much, its odds are raised.
 _HAIR_ODDS = 1.65
 _WITH_HAIR = np.array([round(255 * _HAIR_ODDS * n / (_HAIR_ODDS * n + 255 - n)) for n in range(256)], np.uint8)
-_THIN = 41  # cells across a part, below which it is a limb or a far object, and shows no strands of hair
-_RIM = 10  # cells around a thicker part that belong to it
-_LEAST_ALPHA = np.array([(n / 255 - 0.7) / 0.3 for n in range(256)], np.float32)  # there, by the tracker's map
+_HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
 
 
 class _Grid(NamedTuple):
@@ -92,38 +91,40 @@ class EdgeRefiner:
         self._is_tracked = is_tracked
         self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
 
-    def __call__(self, frame: Frame, values: Image) -> SegmentedFrame:
-        """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size."""
-        return self._refine(frame, values, EdgeMemory())
+    def __call__(self, frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
+        """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
+        return self._refine(frame, values, hair, EdgeMemory())
 
-    def start_video(self) -> Callable[[Frame, Image], SegmentedFrame]:
+    def start_video(self) -> Callable[[Frame, Image, Image | None], SegmentedFrame]:
         """Return a refiner for the frames of one video, in order; each knows the one before."""
         positions, memory = count(), EdgeMemory()
         picture: Window | None = None
 
-        def refine(frame: Frame, values: Image) -> SegmentedFrame:
+        def refine(frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
             nonlocal picture
             if next(positions) % get_memory_length(self._is_tracked) == 0 or frame.picture != picture:
                 memory.clear()
             picture = frame.picture
-            return self._refine(frame, values, memory)
+            return self._refine(frame, values, hair, memory)
 
         return refine
 
     @timed("edges")
-    def _refine(self, frame: Frame, values: Image, memory: EdgeMemory) -> SegmentedFrame:
+    def _refine(self, frame: Frame, values: Image, hair: Image | None, memory: EdgeMemory) -> SegmentedFrame:
         width, height = frame.size
         if self._edges == "map":
             if frame.picture:  # a correction may have reached into the bars
                 values = place_in_frame(_cut_out(values, frame, frame.picture), frame.picture, frame)
             with timed("upsample"):
                 return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
+        hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
+        hair = np.asarray(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), np.uint8)
         if (window := find_part(frame.picture, self._window)) is None:
-            alpha, is_far = self._estimate(frame.decoded, values, memory)
+            alpha, is_far = self._estimate(frame.decoded, values, hair, memory)
         else:
-            part = _cut_out(values, frame, window)
+            part, hair = _cut_out(values, frame, window), _cut_out(hair, frame, window)
             alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
-            alpha[window], is_far_in_part = self._estimate(frame.decoded.crop(window), part, memory)
+            alpha[window], is_far_in_part = self._estimate(frame.decoded.crop(window), part, hair, memory)
             is_far[window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
         soft = SoftAlpha(alpha) if self._edges == "matte" else None
         return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
@@ -138,18 +139,20 @@ class EdgeRefiner:
     def _network(self) -> NetworkFunction:
         return (_load_once if self._keeps_network else _load)(self._runtime, self._is_tracked)
 
-    def _estimate(self, image: DecodedImage, values: Image, memory: EdgeMemory) -> tuple[Image, Image]:
+    def _estimate(self, image: DecodedImage, values: Image, hair: Image, memory: EdgeMemory) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
         cell = min(max(int(math.sqrt(math.prod(image.size)) / _GRID + 0.5), 1), *image.size)
         runs_twice = self._edges == "matte" and cell > 1
         rough = _WITH_HAIR[values] if runs_twice and self._is_tracked else values
-        grid = first = self._run(image, rough, cell, memory, is_first=True)
+        grid = first = self._run(image, rough, hair, cell, memory, is_first=True)
         if runs_twice:
-            grid = self._run(image, _enlarge(first, image), (cell + 1) // 2, memory, is_first=False)
+            grid = self._run(image, _enlarge(first, image), hair, (cell + 1) // 2, memory, is_first=False)
         alpha = _enlarge(grid, image)
         return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
 
-    def _run(self, image: DecodedImage, values: Image, cell: int, memory: EdgeMemory, is_first: bool) -> _Grid:
+    def _run(
+        self, image: DecodedImage, values: Image, hair: Image, cell: int, memory: EdgeMemory, is_first: bool
+    ) -> _Grid:
         """Run the network on a grid; the outline of the map is where it passes 127.5.
 
         Only the first grid of a frame reads its last alpha: on both, mistakes last too long.
@@ -173,7 +176,8 @@ class EdgeRefiner:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
         stale = list(_place_tiles(outline))
         carried = memory.carry(inputs, stale) if is_first and stale else None
-        computed = list(self._compute_tiles(inputs, stale, carried)) if stale else []
+        hair = np.asarray(cv2.copyMakeBorder(cv2.resize(hair, (columns, rows)), *borders, cv2.BORDER_REFLECT), np.uint8)
+        computed = list(self._compute_tiles(inputs, hair, stale, carried)) if stale else []
         memory.tiles[cell] = at_rest + computed
         windows = [tile.window for tile in memory.tiles[cell]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
@@ -182,27 +186,22 @@ class EdgeRefiner:
         if windows:
             box = join_windows(windows)
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, is_object[box])
-            if self._is_tracked:  # wisps that do not touch the tracker's objects are lines of the background
-                is_seen = alpha[box] > _HAZE
-                is_wisp = is_seen & ~touched_regions(is_seen, is_object[box])
-                wisps = np.divmod(np.flatnonzero(is_wisp), is_wisp.shape[1])  # as an index, a mask is far slower
-                alpha[box][wisps] = slope[box][wisps] = 0
-        keeps_all_softness = not self._is_tracked or self._edges == "matte"
-        if windows and not keeps_all_softness:
-            clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
+            if self._is_tracked and self._edges != "matte":
+                clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if is_first:
             memory.keep(inputs, alpha)
-        if windows and not keeps_all_softness:
-            _keep_thin_parts(alpha[box], padded[box])
         return _Grid(cell, alpha[inner], slope[inner], is_far[inner])
 
-    def _compute_tiles(self, inputs: Image, windows: list[Window], carried: CarriedTiles | None) -> Iterator[Tile]:
+    def _compute_tiles(
+        self, inputs: Image, hair: Image, windows: list[Window], carried: CarriedTiles | None
+    ) -> Iterator[Tile]:
         """Run the network on tiles."""
         tiles, waiting = np.stack([inputs[window] for window in windows]), np.arange(len(windows))
         while len(waiting):
             size = next((size for size in _BATCH_SIZES if size <= len(waiting) + 1), _BATCH_SIZES[-1])
             some, waiting, batch = waiting[:size], waiting[size:], _create_batch(size)
             batch["tiles"][: len(some)] = tiles[some]
+            batch["hair"][: len(some), ..., 0] = [hair[windows[n]] for n in some]
             if carried:
                 batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
             outputs = self._network(batch)[0][: len(some)]
@@ -232,7 +231,7 @@ _load_once = cache(_load)  # only on request: videos in several threads would wa
 
 
 def _create_batch(size: int) -> Inputs:
-    return {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in (("tiles", 4), ("last", 2))}
+    return {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in INPUT_CHANNELS.items()}
 
 
 def _join_tiles(
@@ -251,17 +250,16 @@ def _join_tiles(
     return alpha, slope, weights == 0
 
 
-def _keep_thin_parts(alpha: NDArray[np.float32], values: Image) -> None:
-    """Raise alpha on thin parts that the tracker is sure of: the network would wear them down, as it does hair."""
-    cores = cv2.erode((values > 127).view(np.uint8), np.ones((_THIN, _THIN), np.uint8))
-    is_thin = cv2.dilate(cores, np.ones((_THIN + 2 * _RIM,) * 2, np.uint8)) == 0
-    inner = cv2.erode(values, _NEIGHBORS)  # the outline itself is the network's to draw
-    np.maximum(alpha, cv2.LUT(inner * is_thin, _LEAST_ALPHA), out=alpha)
-
-
 def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
-    """Return alpha as the map has it around outlines that go from 0 to 255 at once, which only users draw."""
-    is_drawn = (cv2.morphologyEx(values, cv2.MORPH_GRADIENT, _NEIGHBORS[:2, :2]) == 255).view(np.uint8)
+    """Return alpha as the map has it where that goes from 0 to 255 at once: on a rope, and around a user's brush."""
+    if not (is_drawn := _find_steps(values)).any():
+        return alpha
+    drawn = to_alpha(resize_map(probability_from_uint8(values), *alpha.shape), 0.5)
+    bodies = np.asarray(cv2.morphologyEx(values, cv2.MORPH_OPEN, _LINE), np.uint8)
+    # A rope has no steps where it crosses the soft outline of its holder.
+    is_line = cv2.dilate(cv2.dilate(is_drawn, _LINE, iterations=8) & (values == 255) & (bodies < 224), _NEIGHBORS)
+    alpha = np.maximum(alpha, drawn * cv2.resize(is_line, alpha.shape[::-1], interpolation=cv2.INTER_NEAREST))
+    is_drawn &= _find_steps(bodies)
     length = np.count_nonzero(is_drawn)
     if not length or length < _MIN_DRAWN * np.count_nonzero(find_outline(values > 127)):
         return alpha
@@ -269,8 +267,11 @@ def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
     is_near = cv2.resize(
         (distances < TILE // 2 * cell).view(np.uint8), alpha.shape[::-1], interpolation=cv2.INTER_NEAREST
     )
-    drawn = to_alpha(resize_map(probability_from_uint8(values), *alpha.shape), 0.5)
     return np.asarray(cv2.copyTo(drawn, is_near, alpha), np.uint8)
+
+
+def _find_steps(values: Image) -> Image:
+    return np.asarray(cv2.morphologyEx(values, cv2.MORPH_GRADIENT, _NEIGHBORS[:2, :2]) == 255).view(np.uint8)
 
 
 def _place_tiles(outline: Image) -> Iterator[Window]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import NamedTuple
 
@@ -12,7 +12,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import Flow
-from isomer.masks import Mask
 from isomer.media import Frame, LabelMap
 from isomer.media.labels import extend_labels
 
@@ -40,6 +39,7 @@ class FrameMaps(NamedTuple):
         late: The objects that begin here only because they were found late.
         guesses: ID of the earlier object that one probably is, by its own ID.
         is_restart: Whether tracking begins anew here, so that a shard can begin here too.
+        hair: Where the objects have hair or fur, a coarse map for their edges; None if that is not known.
     """
 
     frame: Frame
@@ -53,6 +53,7 @@ class FrameMaps(NamedTuple):
     late: Sequence[LateObject] = ()
     guesses: Mapping[int, int] = {}
     is_restart: bool = False
+    hair: NDArray[np.uint8] | None = None
 
     def to_labels(self, threshold: float) -> LabelMap:
         """Return the label map of a frame that has `owners`, at their size."""
@@ -60,15 +61,16 @@ class FrameMaps(NamedTuple):
         values = cv2.resize(self.values, self.owners.shape[::-1], interpolation=cv2.INTER_AREA)
         return np.asarray(self.owners * (values >= 255 * threshold), np.uint8)
 
-    def add_lines(self, lines: Mask) -> FrameMaps:
-        """Return the maps with the pixels of some thin lines, which belong to the nearest object."""
-        if not lines.any():
+    def add(self, drawn: NDArray[np.uint8]) -> FrameMaps:
+        """Return the maps with at least the values of another map, whose new parts belong to the nearest object."""
+        if not drawn.any():
             return self
-        drawn, owners = lines * np.uint8(255), self.owners
+        owners = self.owners
         if owners is not None and (labels := self.to_labels(0.5)).any():
             is_near = cv2.resize(cv2.dilate(drawn, np.ones((5, 5), np.uint8)), owners.shape[::-1]) > 0
             owners = np.where(is_near, extend_labels(labels), owners)
-        return self._replace(values=self.values | drawn, main_values=self.main_values | drawn, owners=owners)
+        values, main_values = np.maximum(self.values, drawn), np.maximum(self.main_values, drawn)
+        return self._replace(values=values, main_values=main_values, owners=owners)
 
 
 def split_into_parts(frames: Iterable[FrameMaps], first: int = 0) -> Iterator[tuple[Iterator[FrameMaps], int]]:
@@ -105,6 +107,11 @@ class Beginnings:
     def cuts(self) -> list[int]:
         """Positions at which a shot begins, without 0."""
         return [position for position in self.shots if position]
+
+    def shift(self, frames: int) -> Beginnings:
+        """Return the same beginnings, so many frames later."""
+        late = [(position + frames, obj) for position, obj in self.late]
+        return replace(self, shots=[position + frames for position in self.shots], late=late)
 
     def add(self, position: int, maps: FrameMaps) -> None:
         """Note what begins in a frame."""

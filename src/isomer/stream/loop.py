@@ -32,10 +32,12 @@ from isomer.stream.key_intervals import KeyFrame, group_by_key_frame
 from isomer.stream.live_frames import Request, follow_live
 from isomer.stream.main_object import keep_main_object
 from isomer.stream.map_memory import MapMemory
+from isomer.stream.median import take_medians
 from isomer.stream.network_input import CandidateFrame
 from isomer.stream.parking import FrameParking
 from isomer.stream.resuming import SaveState, create_saver, restore_state, skip_to_second_anchor
 from isomer.stream.ropes import add_ropes
+from isomer.stream.screen import key_screen
 from isomer.stream.smoothing import smooth
 from isomer.stream.spoked_wheels import add_spokes
 from isomer.stream.still_frames import settle_maps
@@ -75,7 +77,7 @@ def run_loop(
     del first, whole  # it may be large
     with _VideoState(networks, options, task, pixels) as video:
         draw = video.follow if task.is_live else video.track if networks.sam else video.interpolate
-        maps: Iterator[FrameMaps] = map(restore_maps, settle_maps(draw(video.read_ahead(frames))))
+        maps: Iterator[FrameMaps] = map(restore_maps, settle_maps(map(key_screen, draw(video.read_ahead(frames)))))
         if task.has_flow:
             backward = BackwardFlow()
             maps = (item._replace(flow=backward(item.frame, item.starts_shot)) for item in maps)
@@ -143,6 +145,8 @@ class _VideoState(Stages):
             maps = add_ropes(self.prefetch(maps), in_part)
             # For hiding, a filled wheel is the better mistake.
             maps = add_spokes(maps, networks.detect, in_part) if networks.detect and not is_generous else maps
+        elif not is_generous:  # hiding keeps every part
+            maps = take_medians(maps)
         return (item._replace(frame=self._fetch(item.frame)) for item in islice(maps, max(task.start - first, 0), None))
 
     def interpolate(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:

@@ -46,7 +46,7 @@ def create_saver(
         preset: Values of the tracker.
         shared: The networks and functions to which a state may refer, by name.
     """
-    reach, step = (_LINES_REACH, ANCHOR_INTERVAL) if preset.has_ropes else (0, 2 * ANCHOR_INTERVAL)
+    reach, step = (_LINES_REACH, ANCHOR_INTERVAL) if preset.has_ropes else (1, 2 * ANCHOR_INTERVAL)  # 1: a median
     names = {id(value): name for name, value in shared.items()}
 
     def name(value: object) -> str | None:

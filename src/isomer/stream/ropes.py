@@ -80,6 +80,6 @@ def _are_alike(line: Line, other: Line, frames: int) -> bool:
 def _draw(maps: FrameMaps, lines: Sequence[Line]) -> FrameMaps:
     ropes = np.zeros_like(maps.main_values)
     for line in lines:
-        cv2.line(ropes, line.start.tolist(), line.end.tolist(), 1)
-        ropes[line.pixels[:, 1], line.pixels[:, 0]] = 1
-    return maps.add_lines(ropes > 0)
+        cv2.line(ropes, line.start.tolist(), line.end.tolist(), 255)
+        ropes[line.pixels[:, 1], line.pixels[:, 0]] = 255
+    return maps.add(ropes)

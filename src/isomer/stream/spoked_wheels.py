@@ -109,4 +109,4 @@ def _read(maps: FrameMaps) -> tuple[NDArray[np.uint8], Mask]:
 
 def _draw(maps: FrameMaps, wheel: Wheel) -> FrameMaps:
     spokes, road = open_wheel(*_read(maps), wheel)
-    return maps._replace(values=maps.values * ~road, main_values=maps.main_values * ~road).add_lines(spokes)
+    return maps._replace(values=maps.values * ~road, main_values=maps.main_values * ~road).add(spokes * np.uint8(255))

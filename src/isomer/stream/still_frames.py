@@ -24,7 +24,7 @@ def settle_maps(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
             empty = np.zeros_like(maps.values)
             yield maps._replace(values=empty, main_values=empty)
         elif held and not maps.late and is_repeated_frame(held.frame, maps.frame):
-            yield maps._replace(values=held.values, main_values=held.main_values, owners=held.owners)
+            yield maps._replace(values=held.values, main_values=held.main_values, owners=held.owners, hair=held.hair)
         else:
             held = maps
             yield maps

@@ -85,7 +85,7 @@ class Stream:
         refine_edges = self._networks.edges[is_tracked].start_video()
 
         def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
-            frame = refine_edges(maps.frame, maps.values)
+            frame = refine_edges(maps.frame, maps.values, maps.hair)
             frame = frame.replace(starts_shot=True) if maps.starts_shot else frame
             if object_threshold is not None and maps.owners is not None:
                 frame = add_labels(frame, replace_ids(maps.to_labels(object_threshold), maps.guesses), object_threshold)

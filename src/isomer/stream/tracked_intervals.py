@@ -76,7 +76,10 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
             values = probability_to_uint8(main.united + bystanders[0].united)
         frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
         owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
-        maps.append(FrameMaps(frame, values, main_values, starts_shot, owners, interval.names, interval.holders))
+        hair = None if main.hair is None else probability_to_uint8(main.hair)
+        maps.append(
+            FrameMaps(frame, values, main_values, starts_shot, owners, interval.names, interval.holders, hair=hair)
+        )
     late = [_describe_late(interval, track) for track in interval.late]
     maps[0] = maps[0]._replace(late=late, is_restart=interval.is_restart)
     return [item._replace(guesses=interval.guesses) for item in maps]

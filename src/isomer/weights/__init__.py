@@ -146,7 +146,9 @@ NETWORKS = {
             "sam2",
             "tracks a given object",
             APACHE,
-            _name_files("sam2_", "encoder.onnx", "memory_encoder.onnx", "memory_attention.onnx", "decoder.onnx"),
+            _name_files(
+                "sam2_", "encoder.onnx", "memory_encoder.onnx", "memory_attention.onnx", "decoder.onnx", "hair.npy"
+            ),
             448,
             ("float32", "bfloat16", "int8"),
             quantized=("sam2_encoder.onnx", "sam2_memory_attention.onnx"),

@@ -10,7 +10,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
-from isomer.masks import Logits, Mask, iou
+from isomer.masks import Logits, Mask, Probability, iou
+from isomer.networks.hair import forget_far_hair, spread_hair
 from isomer.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 from isomer.objects.geometry import Box, Point, box_around, draw_box, spread_points
 
@@ -153,6 +154,14 @@ class CloseUp:
             )
         return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side), like)
 
+    def find_hair(self, united: Probability, shape: tuple[int, int]) -> Probability:
+        """Return the map of hair of the frame in some shape, given that of its objects."""
+        cells, size = self._sam.find_hair(self._features), shape[::-1]
+        inside = cv2.resize(self._crop(united, 4 * len(cells)), cells.shape, interpolation=cv2.INTER_AREA)
+        wider = cv2.dilate(spread_hair(cells * inside, inside), np.ones((3, 3), np.uint8))
+        hair = cv2.warpAffine(wider, self._to_frame(len(cells), shape), size, borderMode=cv2.BORDER_REPLICATE)
+        return forget_far_hair(hair, cv2.resize(united, size, interpolation=cv2.INTER_AREA))
+
     def cuts_off(self, mask: Mask) -> bool:
         """Whether a mask reaches a border of the part behind which the frame goes on."""
         outside = ~draw_box((*self._corner, *self._sides), self._shape)
@@ -169,14 +178,16 @@ class CloseUp:
         """Return points of the frame as fractions of the part's sides, [N, 2]."""
         return np.asarray((np.reshape(points, (-1, 2)) - self._corner) / self._sides, np.float64)
 
-    def _to_frame(self, side: int) -> NDArray[np.float64]:
-        """Return the affine matrix from the pixels of the part, resized to a square, to those of the frame's logits."""
-        scale = self._sides * self._shape[::-1] / side
-        return np.column_stack([np.diag(scale), self._corner * self._shape[::-1] + (scale - 1) / 2])
+    def _to_frame(self, side: int, shape: tuple[int, int]) -> NDArray[np.float64]:
+        """Return the affine matrix from the pixels of the part, resized to a square, to those of a map of the frame."""
+        scale = self._sides * shape[::-1] / side
+        return np.column_stack([np.diag(scale), self._corner * shape[::-1] + (scale - 1) / 2])
 
     def _crop(self, logits: Logits, side: int) -> Logits:
         flags = cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
-        part = cv2.warpAffine(logits, self._to_frame(side), (side, side), None, flags, cv2.BORDER_REPLICATE)
+        part = cv2.warpAffine(
+            logits, self._to_frame(side, self._shape), (side, side), None, flags, cv2.BORDER_REPLICATE
+        )
         return np.asarray(part, np.float32)
 
     def _paste(self, logits: Logits) -> Logits:

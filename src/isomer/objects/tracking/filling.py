@@ -17,9 +17,10 @@ import numpy as np
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.cuts import is_repeated_frame
 from isomer.flow.frame_window import FrameWindow
-from isomer.flow.interpolation import Interpolator, find_way
+from isomer.flow.interpolation import Interpolator, find_way, interpolate_frame
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability
+from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.networks.sam2 import SMALL_SIDE, Memory, Sam2
 from isomer.objects.geometry import coverage
 from isomer.objects.rules import TRACKING
@@ -33,6 +34,7 @@ _FLOW_WEIGHT = 1.5  # of the logits that the flow brings, where it is reliable; 
 _EXCESS = np.float32(0.5)  # logit by which small masks are too large: the offsets of the full size reach twice as far
 _TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
+_HAIR_CELL = 8  # side of a pixel of the map of hair, in those of the other maps
 
 
 class PreviousFrame(NamedTuple):
@@ -70,11 +72,16 @@ class FinishedFrame:
         logits: Logits of the objects that are visible.
         united: Map of all of them.
         drawn: The same with detail; None until it is needed.
+        hair: Its coarse map of hair and fur; None until a small close-up has shown it.
     """
+
+    CACHES = ("_close_up",)
 
     def __init__(self, position: int, logits: Mapping[Track, Logits], shape: tuple[int, int]) -> None:
         self.position, self.logits, self.united = position, logits, unite(map(to_map, logits.values()), shape)
         self.drawn: Probability | None = None
+        self.hair: Probability | None = None
+        self._close_up: list[CloseUp] = []  # the small one, once it is needed
         self._references = {track: track.references[0] for track in logits if track.references}  # as they are now
         self._memories: dict[Track, Memory] | None = None
         self._lock = Lock()
@@ -97,16 +104,35 @@ class FinishedFrame:
                 self.drawn = detail.draw_key(frames, self.position, self.united) if self.logits else self.united
             return self.drawn
 
+    @timed("small close-ups")
+    def find_hair(self, sam: Sam2, frames: FrameWindow) -> Probability:
+        """Return `hair`."""
+        with self._lock:
+            if self.hair is None:
+                self.read_hair(self._look(sam, frames) if self.logits else None)
+            assert self.hair is not None
+            return self.hair
+
+    def read_hair(self, close_up: CloseUp | None) -> None:
+        """Set `hair` from a small close-up of the objects; None if there are no objects."""
+        shape = -(-self.united.shape[0] // _HAIR_CELL), -(-self.united.shape[1] // _HAIR_CELL)
+        self.hair = (
+            close_up.find_hair(self.united, shape) if close_up else np.full(shape, UNKNOWN_HAIR / 255, np.float32)
+        )
+
     def recall(self, sam: Sam2, frames: FrameWindow) -> Mapping[Track, Memory]:
         """Return the objects' memories for small close-ups. Those of the full size would lose much, if reduced."""
         with self._lock:
-            if self._memories is None and self.logits:
-                close_up = _look_closely(sam, frames, self.position, self.united > 0.5)
+            if self._memories is None:
                 self._memories = {
-                    track: close_up.memorize(logits, self._references.get(track))
+                    track: self._look(sam, frames).memorize(logits, self._references.get(track))
                     for track, logits in self.logits.items()
                 }
-            return self._memories or {}
+            return self._memories
+
+    def _look(self, sam: Sam2, frames: FrameWindow) -> CloseUp:
+        self._close_up = self._close_up or [_look_closely(sam, frames, self.position, self.united > 0.5)]
+        return self._close_up[0]
 
 
 class FilledFrame(NamedTuple):
@@ -114,6 +140,7 @@ class FilledFrame(NamedTuple):
 
     united: Probability
     objects: Mapping[Track, Probability]  # of those that were asked for, without detail
+    hair: Probability | None  # see `FinishedFrame.hair`
 
 
 class Filler:
@@ -121,7 +148,7 @@ class Filler:
 
     Args:
         detail: Refines the maps.
-        sam: The network for small close-ups; None to use only the flow.
+        sam: The network for small close-ups; None to use only the flow, and to find no hair.
     """
 
     def __init__(self, detail: Detail | None = None, sam: Sam2 | None = None) -> None:
@@ -148,7 +175,8 @@ class Filler:
         """Return the maps of a finished frame."""
         empty = np.zeros_like(finished.united)
         maps = {track: to_map(finished.logits[track]) if track in finished.logits else empty for track in objects}
-        return FilledFrame(finished.draw(frames, self._detail), maps)
+        hair = finished.find_hair(self._sam, frames) if self._sam else None
+        return FilledFrame(finished.draw(frames, self._detail), maps, hair)
 
     def _interpolate(
         self, frames: FrameWindow, first: FinishedFrame, last: FinishedFrame, objects: Collection[Track]
@@ -170,7 +198,9 @@ class Filler:
                     }
                     previous = PreviousFrame(filled.united, partial(frames.link, position, position - 1))
                     united = self._detail.draw_between(interpolator, before.united, after.united, previous)
-                    filled = FilledFrame(united, maps)
+                    filled = FilledFrame(united, maps, None)
+                    if before.hair is not None and after.hair is not None:
+                        filled = filled._replace(hair=interpolate_frame(before.hair, after.hair, between))
                 shown = frames.frame(position)
             yield filled
 
@@ -191,7 +221,7 @@ class Filler:
         carried = {track: interpolator.carry(before.limit_logits(track), after.limit_logits(track)) for track in tracks}
         expected = {track: np.maximum(*pair) > 0 for track, pair in carried.items()}
         around = np.any([*expected.values(), interpolator.find_middle(before.united, after.united)], 0)
-        found = find_small(self._sam, frames, position, around, expected, keys)
+        found, close_up = find_small(self._sam, frames, position, around, expected, keys)
 
         flow_weight = _FLOW_WEIGHT * resize_map(interpolator.between.measure_reliability(), *shape)
         logits = {}
@@ -203,6 +233,7 @@ class Filler:
                 logits[track] = interpolator.blend(*pair)
         finished = FinishedFrame(position, {t: values for t, values in logits.items() if values.max() > 0}, shape)
         if finished.logits:
+            finished.read_hair(close_up)
             maps = before.draw(frames, self._detail), after.draw(frames, self._detail)
             finished.drawn = self._detail.draw_small(interpolator, *maps, finished.united)
         return finished
@@ -215,8 +246,8 @@ def find_small(
     around: Mask,
     expected: Mapping[Track, Mask],
     keys: Iterable[FinishedFrame],
-) -> dict[Track, Logits]:
-    """Return the logits of the objects that SAM 2 finds in a small close-up; it is widened once if it cuts one off."""
+) -> tuple[dict[Track, Logits], CloseUp]:
+    """Return the logits of the objects that SAM 2 finds in a small close-up, and that; it is widened once if needed."""
     memories = [key.recall(sam, frames) for key in keys]
     sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
     found: dict[Track, Logits] = {}
@@ -228,7 +259,7 @@ def find_small(
         if not any(map(close_up.cuts_off, masks)):
             break
         around = np.any([around, *masks], 0)
-    return {track: logits - _EXCESS for track, logits in found.items()}
+    return {track: logits - _EXCESS for track, logits in found.items()}, close_up
 
 
 def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:

@@ -169,7 +169,7 @@ class KeyFrameTracker:
         flow = self.frames.link(target, source).flow
         carried = {track: carry_map(logits, flow) for track, logits in known.logits.items()}
         expected = {track: logits > 0 for track, logits in carried.items()}
-        found = find_small(self._sam, self.frames, target, np.any([*expected.values()], 0), expected, [known])
+        found, _ = find_small(self._sam, self.frames, target, np.any([*expected.values()], 0), expected, [known])
         errors = (measure_thickness(mask ^ (found[t] > 0)) if t in found else 1 for t, mask in expected.items())
         if max(errors) > TRACKING.max_gap_thickness:
             return False

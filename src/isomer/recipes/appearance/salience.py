@@ -12,38 +12,15 @@ from pathlib import Path
 
 import cv2
 import numpy as np
-import torch
-import torch.nn.functional as F
-from numpy.typing import NDArray
 
 from isomer.datasets.sequences import VideoSequence
 from isomer.media.images.files import read_image
 from isomer.networks.dinov2 import Dinov2
 from isomer.recipes.arguments import create_parser, list_videos, run_recipe
+from isomer.recipes.logistic import Values, fit
 from isomer.system.files import atomic_path
 
 _PENALTY = 0.01  # of the squared weights; so much, because it has to hold for kinds of things that no clip shows
-
-Values = NDArray[np.float32]
-
-
-def fit(features: Values, targets: Values, steps: int) -> Values:
-    """Return a weight for each channel of features [n, c], then the bias, for targets [n] in [0, 1]."""
-    mean, deviation = features.mean(0), features.std(0) + 1e-6
-    inputs, truth = torch.from_numpy((features - mean) / deviation), torch.from_numpy(targets)
-    weights = torch.zeros(len(mean) + 1, requires_grad=True)
-    optimizer = torch.optim.LBFGS([weights], max_iter=steps, line_search_fn="strong_wolfe")
-
-    def compute_loss() -> torch.Tensor:
-        optimizer.zero_grad()
-        loss = F.binary_cross_entropy_with_logits(inputs @ weights[:-1] + weights[-1], truth)
-        loss = loss + _PENALTY * weights[:-1].square().sum()
-        loss.backward()  # type: ignore[no-untyped-call]
-        return loss
-
-    optimizer.step(compute_loss)  # type: ignore[no-untyped-call]
-    slopes, bias = weights.detach().numpy()[:-1] / deviation, weights[-1].item()
-    return np.append(slopes, bias - slopes @ mean).astype(np.float32)
 
 
 def _encode(network: Dinov2, video: VideoSequence) -> Iterator[tuple[Values, Values]]:
@@ -65,7 +42,7 @@ def main() -> None:
     network = Dinov2()
     features, targets = zip(*(sample for video in videos for sample in _encode(network, video)), strict=True)
     with atomic_path(arguments.weights) as temporary:
-        np.save(temporary, fit(np.concatenate(features), np.concatenate(targets), arguments.steps))
+        np.save(temporary, fit(np.concatenate(features), np.concatenate(targets), arguments.steps, _PENALTY))
 
 
 if __name__ == "__main__":

@@ -37,20 +37,25 @@ STYLES = {
 }
 
 
-def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[Values, Values]:
-    """Return an object with a coat of hair on all or a part of it.
+def add_hair(
+    rng: np.random.Generator, colors: Values, alpha: Values, cover: Values | None = None
+) -> tuple[Values, Values, Values]:
+    """Return an object with a coat of hair on all or a part of it, and that part.
 
     Args:
         rng: Random number generator.
         colors: RGB of the object, float32 [side, side, 3] in [0, 255], also outside of it.
         alpha: Its alpha, float32 [side, side] in [0, 1].
+        cover: Where a photograph shows hair, whose colors the strands take; None for a random part.
     """
     side = len(alpha)
     style = Style(*list(STYLES.values())[rng.integers(len(STYLES))])
     length, lean, curl, clump = (rng.uniform(*limits) for limits in style)
     lean *= rng.choice((-1, 1))
-    cover = np.asarray(np.clip(4 * smooth_noise(rng, side, 2, 5) + rng.uniform(0, 6), 0, 1), np.float32)
-    if rng.random() < 0.65:
+    is_dyed = cover is None and rng.random() < 0.65
+    if cover is None:
+        cover = np.asarray(np.clip(4 * smooth_noise(rng, side, 2, 5) + rng.uniform(0, 6), 0, 1), np.float32)
+    if is_dyed:
         tint = np.array(_COLORS[int(len(_COLORS) * rng.random() ** 1.6)]) * rng.uniform(0.85, 1.15, 3)
         coat = tint.astype(np.float32) * np.exp(0.25 * smooth_noise(rng, side, 3, 14))[..., None]
         colors = colors + cover[..., None] * (coat - colors)
@@ -60,7 +65,7 @@ def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[V
     is_root = (cover > 0.7) & (alpha > 0.5)
     rim, inner = np.argwhere(is_root & (depth < 0.9)), np.argwhere(is_root)
     if not len(rim):
-        return colors, alpha
+        return colors, alpha, np.zeros_like(cover)
     if rng.random() < _POROUS + curl:
         alpha = alpha * (1 - cover * _draw_gaps(rng, alpha))
     contrast, density = rng.uniform(0.15, 0.7), np.exp(rng.uniform(-1.2, 1.2))
@@ -81,7 +86,7 @@ def add_hair(rng: np.random.Generator, colors: Values, alpha: Values) -> tuple[V
         alpha = opacity + (1 - opacity) * alpha
         gain = np.exp(contrast * (shade + rng.uniform(-0.2, 0.5) * (1 - depth))) - 1  # light catches the outer hair
         colors = colors + (opacity / (alpha + 1e-4) * gain)[..., None] * (colors + 20)
-    return np.asarray(colors.clip(0, 255), np.float32), alpha
+    return np.asarray(colors.clip(0, 255), np.float32), alpha, cover
 
 
 def _draw_gaps(rng: np.random.Generator, alpha: Values) -> Values:

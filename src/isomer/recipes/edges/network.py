@@ -8,6 +8,7 @@ from torch import Tensor, nn
 
 from isomer.media.images.yuv import LUMA
 from isomer.networks.edges import TILE
+from isomer.networks.hair import UNKNOWN_HAIR
 
 _WIDTHS = (16, 24, 32, 48)  # channels at strides 2, 4, 8 and 16
 _EMBEDDING = 8  # channels by which places are compared, and those that they take from similar ones
@@ -29,6 +30,7 @@ class EdgeNetwork(nn.Module):
         half, quarter, eighth, sixteenth = _WIDTHS
         self.stem = _convolution(4, half, 4, 2)
         self.read_last, self.keep = nn.Conv2d(3, half, 4, 2, 1, bias=False), nn.Conv2d(half, 4, 1)
+        self.read_hair, self.recall_hair = (nn.Conv2d(1, half, size, size, bias=False) for size in (2, 4))
         self.down4 = _convolution(half, quarter, 3, 2)
         self.down8 = nn.Sequential(_convolution(quarter, eighth, 3, 2), _convolution(eighth, eighth))
         self.down16 = nn.Sequential(_convolution(eighth, sixteenth, 3, 2), _convolution(sixteenth, sixteenth))
@@ -43,33 +45,42 @@ class EdgeNetwork(nn.Module):
         self.purity = nn.Conv2d(half, 2, 1)
         self.read_line, self.read_stem = nn.Conv2d(8, half, 1, bias=False), nn.Conv2d(half, half, 1)
         self.output, self.gain = nn.Conv2d(half, 8, 3, padding=1), nn.Conv2d(half, 8, 1)
-        for layer in self.output, self.gain, self.read_last, self.keep:
+        self.hairy = nn.Conv2d(half, half + 8, 1)  # what changes in the features and in the gain where there is hair
+        for layer in self.output, self.gain, self.read_last, self.keep, self.read_hair, self.recall_hair, self.hairy:
             nn.init.zeros_(layer.weight)
+        self.hairy.bias = nn.Parameter(torch.zeros(half + 8))
         self.gain.bias = nn.Parameter(torch.full((8,), 0.4))
         self.keep.bias = nn.Parameter(torch.full((4,), -2.0))
         for name, values in _create_constants().items():
             self.register_buffer(name, values, persistent=False)
 
-    def forward(self, tiles: Tensor, last: Tensor) -> Tensor:
+    def forward(self, tiles: Tensor, last: Tensor, hair: Tensor) -> Tensor:
         """Return alpha before it is clipped, and its slope by luma in [0, 1]: [B, 2, TILE, TILE].
 
         The tiles are uint8 [B, TILE, TILE, 4]: RGB and 255 times the rough probability. `last`, uint8
         [B, TILE, TILE, 2], has the alpha of the frame before along the flow, and the trust in it: 0 without one.
+        `hair`, uint8 [B, TILE, TILE, 1], is 255 times the probability of hair or fur there.
         """
         inputs = (tiles.float() / 255 - 0.5).permute(0, 3, 1, 2)
         blocks = F.conv2d(inputs, self.get_buffer("to_blocks"), stride=2)
         small = F.conv2d(blocks, self.get_buffer("to_means"), stride=2)
         before, trust = torch.split((last.float() / 255).permute(0, 3, 1, 2), [1, 1], 1)
         known = torch.cat([before - 0.5, before - 0.5 - inputs[:, 3:], torch.ones_like(trust)], 1)
-        x2 = self.stem(inputs) + self.read_last(known * trust)
+        hair = ((hair.float() - UNKNOWN_HAIR) / 64).permute(0, 3, 1, 2)
+        x2 = self.stem(inputs) + self.read_last(known * trust) + self.read_hair(hair)
         x4 = self.down4(x2)
         x8 = self.down8(x4)
         x8 = self.up8(self.context8(x8 + _double(self.narrow16(self.context16(self.down16(x8))))))
         x4 = self.up4(x4 + _double(x8) + self.read_votes(self._collect_votes(x4, x8, small)))
+        x4 = x4 + self.recall_hair(hair)
         line = self._apply_line(self._fit_line(x4, small), blocks)
         x2 = F.relu(self.read_line(line) + self.read_stem(x2) + _double(x4))
+        change, more_gain = torch.split(self.hairy(x2) * F.avg_pool2d(hair, 2), [x2.shape[1], 8], 1)
+        x2 = x2 + change
         rough = F.conv2d(blocks, self.get_buffer("to_rough"), self.get_buffer("half_alpha"))
-        alpha, slope = torch.split(F.pixel_shuffle(self.output(x2) + self.gain(x2) * line + rough, 2), [1, 1], 1)
+        alpha, slope = torch.split(
+            F.pixel_shuffle(self.output(x2) + (self.gain(x2) + more_gain) * line + rough, 2), [1, 1], 1
+        )
         keep = trust * F.pixel_shuffle(torch.sigmoid(self.keep(x2)), 2)
         return torch.cat([alpha + keep * (before - alpha.clamp(0, 1)), slope], 1)
 

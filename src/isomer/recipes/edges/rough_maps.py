@@ -23,7 +23,7 @@ MapScene = Callable[[np.random.Generator, Sequence[Image], Mask], Sequence[Proba
 """Function from three frames, and the object's mask in the second, to the maps of the first two."""
 
 _SIZES = 128, 192  # of the stream; they are small, because a scene is only a part of a frame
-_SMALL = 0.6  # fraction of the scenes that get small close-ups, for the same reason
+_SMALL = 0.75  # fraction of the scenes that get small close-ups, for the same reason
 _KEYED = 0.3  # fraction whose second frame is a key frame; in the others it is filled in
 
 

@@ -9,6 +9,7 @@ import numpy as np
 
 from isomer.flow.warp import warp_backward
 from isomer.networks.edges import TILE, compute_trust
+from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.recipes.edges.hair import Values
 from isomer.synthetic.scene import Image
 from isomer.training.simulated_motion import smooth_noise
@@ -18,7 +19,7 @@ class MapErrors(NamedTuple):
     """How the maps of samples are wrong.
 
     Attributes:
-        real: Fraction of the samples with their scene's map; the others have their true mask with simulated errors.
+        real: Fraction of the samples that take their scene's map, if it has one. The others have simulated errors.
         reach: Largest usual distance in cells between a simulated outline and the true one.
         spotted: Fraction of the simulated maps with a hole or a speck.
         keeps_sides: Whether a map that is unsure of a region still has it on the right side of 0.5.
@@ -30,13 +31,14 @@ class MapErrors(NamedTuple):
     keeps_sides: bool
 
 
-STREAM_ERRORS = MapErrors(0.5, 5, 0.15, keeps_sides=False)
-TRACKER_ERRORS = MapErrors(0.7, 3, 0.02, keeps_sides=True)
+STREAM_ERRORS = MapErrors(0.9, 5, 0.15, keeps_sides=False)
+TRACKER_ERRORS = MapErrors(0.95, 3, 0.02, keeps_sides=True)
 """The tracker knows the object better than a tile can, and parts would come and go if tiles overruled it."""
 
 _LASTING = 0.7  # fraction of the simulated errors that the frame before has too
 _DOUBTED = 0.2  # fraction of the samples whose map is unsure of a large region, on either side of the outline
 _PRINTED = 0.3  # fraction with spots on the object, so that another color alone is no evidence of a hole
+_UNTOLD, _MISSED, _MISTAKEN = 0.08, 0.02, 0.12  # fractions whose map of hair is unknown, lacks hair, or has too much
 _OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
 
 
@@ -49,23 +51,30 @@ def find_outline(scene: Image) -> Image:
     return np.concatenate(points).astype(np.uint8)
 
 
+def has_strands(scene: Image) -> bool:
+    """Return whether a scene has much hair whose alpha is known."""
+    alpha, hair, known = scene[::4, ::4, 3], scene[::4, ::4, 7], scene[::4, ::4, 8]
+    return bool(np.mean((alpha > 12) & (alpha < 243) & (hair > 127) & (known > 127)) > 0.02)
+
+
 def draw_sample(
     rng: np.random.Generator, scene: Image, outline: Image, kind: MapErrors = STREAM_ERRORS
-) -> tuple[Image, Image, Image, Image]:
+) -> tuple[Image, Image, Image, Image, Image]:
     """Return a sample, all in uint8.
 
     Returns:
-        A tile, [TILE, TILE, 4]; the same place at twice the size, with RGB, alpha, and ropes; the tile of the frame
-        before; and the trust in that, [TILE, TILE].
+        A tile with RGB, the map and the map of hair; the same place at twice the size, with RGB, alpha, ropes, hair,
+        and how well alpha is known; the tile of the frame before; its true alpha; and the trust in it.
     """
     place, errors, other_errors = rng.integers(1 << 30, size=3).tolist()
     is_real, (now, earlier) = rng.random() < kind.real, np.split(scene, 2, 2)
     tile, target = _draw_tile(now, outline, place, errors, is_real, kind)
-    before, _ = _draw_tile(
+    before, old = _draw_tile(
         earlier, outline, place, errors if is_real or rng.random() < _LASTING else other_errors, is_real, kind
     )
-    grays = (np.asarray(cv2.cvtColor(values, cv2.COLOR_RGBA2GRAY), np.uint8) for values in (tile, before))
-    return tile, target, before, compute_trust(*grays)
+    grays = (np.asarray(cv2.cvtColor(values[..., :3], cv2.COLOR_RGB2GRAY), np.uint8) for values in (tile, before))
+    old_alpha = np.asarray(cv2.resize(old[..., 3], (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
+    return tile, target, before, old_alpha, compute_trust(*grays)
 
 
 def _draw_tile(
@@ -81,8 +90,10 @@ def _draw_tile(
         large[..., :3] = _add_print(rng, large, scene[tuple(rng.integers(len(scene), size=2))][:3])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
-    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(255)
-    rng = np.random.default_rng(errors)
+    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:8]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(
+        255
+    )
+    hair, rng = _simulate_hair(rng, thin[..., 2]), np.random.default_rng(errors)
     if is_real and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
@@ -96,7 +107,16 @@ def _draw_tile(
         if lines.any():
             rough = np.maximum(rough, _simulate_lines(rng, lines, strength))
     tile[..., 3] = np.clip(255 * rough + 0.5, 0, 255)
-    return tile, np.dstack([large, crop[..., 5]])
+    return np.dstack([tile, hair]), np.dstack([large, crop[..., 5], crop[..., 7:]])
+
+
+def _simulate_hair(rng: np.random.Generator, hair: Values) -> Image:
+    """Return a map of hair times 255 with the mistakes of the tracker's."""
+    if rng.random() < _UNTOLD:
+        return np.full(hair.shape, UNKNOWN_HAIR, np.uint8)
+    found = hair * rng.uniform(0.45, 0.9) * (rng.random() >= _MISSED) + 0.25 * rng.random() ** 2
+    mistaken = (smooth_noise(rng, TILE, 2, 4) + 0.5).clip(0, 1) * rng.uniform(0, 0.9) * (rng.random() < _MISTAKEN)
+    return np.asarray(255 * np.maximum(found, mistaken).clip(0, 1), np.uint8)
 
 
 def _add_print(rng: np.random.Generator, layer: Image, color: Image) -> Image:

@@ -13,6 +13,7 @@ from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
 from isomer.recipes.edges.hair import Values, add_hair
+from isomer.recipes.edges.photographs import Photograph
 from isomer.recipes.edges.ropes import draw_ropes
 from isomer.recipes.edges.rough_maps import MapScene
 from isomer.stream.edge_memory import estimate_flow
@@ -26,16 +27,22 @@ _Item = TypeVar("_Item")
 SIDE = 384
 """Side of a scene in pixels."""
 
-_PHOTOGRAPHED = 0.1  # fraction of the scenes that are photographs as they are, with their light and shadows
-_CUT_OUT = 0.2  # fraction of the others whose object is from a photograph; the rest are drawn
-_LEAFY = 0.17  # fraction with sharp gaps between opaque parts, so that not all that is busy counts as hair
-_HAIRY = 0.65  # fraction of the others with hair
+_PHOTOGRAPHED = 0.35  # fraction of the scenes that are photographs as they are, with their light and shadows
+_CUT_OUT = 0.45  # fraction of the others whose object is from a photograph; the rest are drawn
+_LEAFY = 0.17  # fraction of the drawn ones with sharp gaps, so that not all that is busy counts as hair
+_HAIRY = 0.75  # fraction of the other drawn ones with hair
 _ROPED = 0.2  # fraction with ropes on the object; as many have lines behind it, such as the joints of a floor
 _SHADED = 0.3  # fraction in which the object casts a shadow
 _CAMOUFLAGED = 0.15  # fraction in which a part of the object has the background's color, as a wheel on asphalt
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
+_SCREENED = 0.06  # fraction before a green or blue screen
 _STILL = 0.4  # fraction whose background does not move
+_DARK = 0.15  # fraction that is underexposed
+_SMALL = 0.4  # fraction that is recorded at the size of the tiles, as videos with few pixels are read
+_LABEL_ERROR, _STRAND = 2.5, 12  # pixels of a photograph by which its mask may be wrong, and by which it may miss hair
+_ON_OUTLINE = 0.15  # weight of a photograph's mask within that error
+_MAPPED = 0.5  # fraction that gets real maps, which take most of the time
 _MIN_IOU = 0.7  # of the map's mask with the true one; below it the map shows another object
 
 
@@ -43,25 +50,25 @@ class SceneMaker:
     """Creates random scenes.
 
     Args:
-        objects: RGB photographs, each with the mask of its object.
+        objects: Photographs of objects.
         textures: RGB photographs for surfaces and backgrounds.
         map_scene: Gives a scene its maps.
     """
 
-    def __init__(self, objects: Sequence[tuple[Image, Image]], textures: Sequence[Image], map_scene: MapScene) -> None:
+    def __init__(self, objects: Sequence[Photograph], textures: Sequence[Image], map_scene: MapScene) -> None:
         self._objects, self._textures, self._map_scene = objects, textures, map_scene
 
     def __call__(self, rng: np.random.Generator) -> Image:
-        """Return a scene, uint8 [SIDE, SIDE, 14].
+        """Return a scene, uint8 [SIDE, SIDE, 18].
 
-        It has RGB, alpha, the map or 0, ropes, and the lines behind; then the same of the frame before,
-        carried along the estimated flow.
+        It has RGB, alpha, the map or 0, ropes, the lines behind, hair, and how well alpha is known; then the same of
+        the frame before, carried along the estimated flow.
         """
         if is_photographed := rng.random() < _PHOTOGRAPHED:
-            colors, alpha = self._photograph(rng, rng.uniform(1, 1.6))
-            front, background = colors * alpha[..., None], colors
+            colors, alpha, hair = self._photograph(rng, zoom := rng.uniform(0.9, 1.7))
+            front, background, known = colors * alpha[..., None], colors, _weigh_label(alpha, hair, zoom)
         else:
-            front, alpha = self._draw_object(rng)
+            (front, alpha, hair), known = self._draw_object(rng), np.ones((SIDE, SIDE), np.float32)
             background = self._draw_background(rng, front.sum((0, 1)) / (alpha.sum() + 1))
             if rng.random() < _SHADED:
                 shadow = _blur(np.roll(alpha, rng.integers(-40, 41, 2).tolist(), (0, 1)), rng.uniform(2, 16))
@@ -81,18 +88,19 @@ class SceneMaker:
         front, alpha = front + ropes[..., None] * color, alpha + ropes
         flow = _draw_flow(rng)
         behind = flow if is_photographed else _draw_flow(rng) * np.float32(rng.random() >= _STILL)
-        return self._film(rng, np.dstack([front, alpha, ropes, lines]), flow, background, behind)
+        hair = _blur(cv2.dilate(hair, np.ones((41, 41), np.uint8)), 8)  # as coarse as the tracker finds it
+        return self._film(rng, np.dstack([front, alpha, ropes, lines, hair, known]), flow, background, behind)
 
     def _film(self, rng: np.random.Generator, layers: Values, flow: Flow, background: Values, behind: Flow) -> Image:
         """Return a scene as the middle one of three frames, in which the object and its background move."""
-        camera, images, truths = rng.integers(1 << 30), [], []
+        camera, is_small, images, truths = rng.integers(1 << 30), rng.random() < _SMALL, [], []
         for time in -1, 0, 1:
             moved = warp_backward(layers.astype(np.float32), time * flow)
             light = moved[..., :3] + (1 - moved[..., 3:4]) * warp_backward(background.astype(np.float32), time * behind)
-            images.append(_record(np.random.default_rng(camera), rng, light))
-            truths.append(moved[..., 3:])
+            images.append(_record(np.random.default_rng(camera), rng, light, is_small))
+            truths.append(_blur(moved[..., 3:], 0.6) if is_small else moved[..., 3:])
         mask = truths[1][..., 0] >= 0.5
-        maps = self._map_scene(rng, images, mask)
+        maps = self._map_scene(rng, images, mask) if rng.random() < _MAPPED and mask.any() else [0 * layers[..., 0]] * 2
         is_found = iou(maps[1] >= 0.5, mask) >= _MIN_IOU
         before, now = (
             np.dstack([images[n], probability_to_uint8(np.insert(truths[n], 1, maps[n] * is_found, 2))]) for n in (0, 1)
@@ -101,13 +109,14 @@ class SceneMaker:
         estimated = np.asarray(2 * cv2.resize(estimate_flow(*grays), (SIDE, SIDE)), np.float32)
         return np.dstack([now, warp_backward(before, estimated)])
 
-    def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values]:
-        """Return the colors of an object times its alpha, and the alpha."""
+    def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values, Values]:
+        """Return the colors of an object times its alpha, the alpha, and where it has hair."""
         if rng.random() < _CUT_OUT:
-            colors, alpha = self._photograph(rng, rng.uniform(1.1, 2.5))
+            colors, alpha, hair = self._photograph(rng, rng.uniform(1.1, 2.5))
             inner = cv2.erode(alpha, np.ones((5, 5), np.uint8))[..., None] ** 4 + 1e-6
             around = _blur(colors * inner, 4) / _blur(inner, 4)[..., None]  # without a rim of its old background
             colors = around + _blur(inner, 1)[..., None] * (colors - around)
+            colors, alpha, hair = add_hair(rng, colors, alpha, hair)  # for the strands that the mask has cut off
         else:
             colors, alpha = self._draw_surface(rng), _draw_shape(rng)
             for _ in range(rng.integers(3)):  # skin, sleeves and collars
@@ -115,18 +124,22 @@ class SceneMaker:
                 colors = colors + part * (self._draw_surface(rng) - colors)
             light = 2 * (1 - _blur(alpha, rng.uniform(1, 6))).clip(0, 0.5) * smooth_noise(rng, SIDE, 2, 6)
             colors = colors * np.exp(rng.uniform(0, 0.5) * light)[..., None]  # round things, and light on their rim
-        if rng.random() < _LEAFY:
-            colors, alpha = _draw_leaves(rng, colors) if rng.random() < 0.6 else colors, _cut_gaps(rng, alpha)
-        elif rng.random() < _HAIRY:
-            colors, alpha = add_hair(rng, colors, alpha)
+            hair = np.zeros_like(alpha)
+            if rng.random() < _LEAFY:
+                colors, alpha = _draw_leaves(rng, colors) if rng.random() < 0.6 else colors, _cut_gaps(rng, alpha)
+            elif rng.random() < _HAIRY:
+                colors, alpha, hair = add_hair(rng, colors, alpha)
         layer = np.dstack([colors.clip(0, 255) * alpha[..., None], alpha]).astype(np.float32)
         if rng.random() < 0.3:
             part = np.clip(smooth_noise(rng, SIDE, 2, 5) + rng.uniform(0, 1.5), 0, 1)[..., None]
             layer += part * (cv2.filter2D(layer, -1, _draw_streak(rng)) - layer)
         layer = _blur(layer, np.exp(rng.uniform(-1.2, 1.0 if rng.random() < 0.3 else 0)))
-        return layer[..., :3], np.ascontiguousarray(layer[..., 3].clip(0, 1))
+        return layer[..., :3], np.ascontiguousarray(layer[..., 3].clip(0, 1)), hair
 
     def _draw_background(self, rng: np.random.Generator, object_color: Values) -> Values:
+        if rng.random() < _SCREENED:
+            color = np.array((40, 190, 60) if rng.random() < 0.7 else (30, 70, 200)) + rng.uniform(-35, 50, 3)
+            return np.asarray(color * np.exp(0.05 * smooth_noise(rng, SIDE, 2, 5))[..., None], np.float32)
         background = self._crop_texture(rng) if rng.random() < 0.7 else self._draw_surface(rng)
         if rng.random() < 0.4:
             part = np.clip(20 * (smooth_noise(rng, SIDE, 2, 6) + 0.1 * smooth_noise(rng, SIDE, 20, 90)), 0, 1)
@@ -154,20 +167,34 @@ class SceneMaker:
 
     def _crop_texture(self, rng: np.random.Generator) -> Values:
         is_object = rng.random() < 0.4 or not self._textures
-        image = _pick(rng, self._objects)[0] if is_object else _pick(rng, self._textures)
+        image = _pick(rng, self._objects).image if is_object else _pick(rng, self._textures)
         center = tuple(rng.uniform(0.2, 0.8, 2) * image.shape[1::-1])
         angle = rng.uniform(0, 2 * np.pi) if rng.random() < 0.5 else 0
         matrix = similarity(angle, np.exp(rng.uniform(-0.2, 0.9)), center, (SIDE / 2, SIDE / 2))
         crop = cv2.warpAffine(image, matrix[:2], (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REFLECT)
         return np.asarray(crop * np.exp(rng.normal(0, 0.2) + rng.normal(0, 0.06, 3)).astype(np.float32), np.float32)
 
-    def _photograph(self, rng: np.random.Generator, zoom: float) -> tuple[Values, Values]:
-        image, mask = _pick(rng, self._objects)
-        center = image.shape[1] / 2, image.shape[0] * (0.5 - rng.uniform(0, 0.4) * (1 - 1 / zoom))
+    def _photograph(self, rng: np.random.Generator, zoom: float) -> tuple[Values, Values, Values]:
+        """Return the colors, the alpha and the hair of a part of a photograph."""
+        photograph = _pick(rng, self._objects)
+        x, y, width, height = cv2.boundingRect(photograph.mask)
+        center = x + width * rng.uniform(0.35, 0.65), y + height * rng.uniform(0.15, 0.7)
         matrix = similarity(rng.normal(0, 0.2), zoom, center, (SIDE / 2, SIDE / 2))[:2]
-        colors = cv2.warpAffine(image, matrix, (SIDE, SIDE), flags=cv2.INTER_CUBIC, borderMode=cv2.BORDER_REPLICATE)
-        alpha = _blur(cv2.warpAffine(mask, matrix, (SIDE, SIDE)) / np.float32(255), zoom)
-        return colors.astype(np.float32), np.asarray(np.clip(1.6 * (alpha - 0.5) + 0.5, 0, 1), np.float32)
+        colors, mask, hair = (
+            cv2.warpAffine(plane, matrix, (SIDE, SIDE), None, cv2.INTER_CUBIC, cv2.BORDER_REFLECT).astype(np.float32)
+            for plane in (photograph.image, photograph.mask, photograph.find_hair())
+        )
+        alpha = np.clip(1.6 * (_blur(mask / 255, zoom) - 0.5) + 0.5, 0, 1)
+        return colors, np.asarray(alpha, np.float32), _blur(hair / 255, 2)
+
+
+def _weigh_label(alpha: Values, hair: Values, zoom: float) -> Values:
+    """Return how well the mask of a photograph tells its alpha: not exactly where it ends, and not at all in hair."""
+    mask = (alpha > 0.5).view(np.uint8)
+    distance = sum(cv2.distanceTransform(side, cv2.DIST_L2, 3).clip(0, SIDE) for side in (mask, 1 - mask)) / zoom
+    reach = np.ones((2 * round(_STRAND * zoom) + 1,) * 2, np.uint8)
+    is_strand = (cv2.dilate(hair, reach) > 0.4) & (distance < _STRAND)
+    return np.asarray(np.where(is_strand, 0, np.where(distance < _LABEL_ERROR, _ON_OUTLINE, 1)), np.float32)
 
 
 def _draw_flow(rng: np.random.Generator) -> Flow:
@@ -241,12 +268,17 @@ def _draw_streak(rng: np.random.Generator) -> Values:
     return np.asarray(kernel / kernel.sum(), np.float32)
 
 
-def _record(camera: np.random.Generator, rng: np.random.Generator, light: Values) -> Image:
-    """Return an image as a camera stores it: sharpened, noisy and compressed."""
+def _record(camera: np.random.Generator, rng: np.random.Generator, light: Values, is_small: bool) -> Image:
+    """Return an image as a camera stores it: perhaps dark or small, sharpened, noisy and compressed."""
+    if is_small:
+        light = np.asarray(cv2.resize(light, (SIDE // 2, SIDE // 2), interpolation=cv2.INTER_AREA), np.float32)
+    if camera.random() < _DARK:
+        light = light * np.float32(camera.uniform(0.15, 0.6))
     if camera.random() < 0.3:
         light = light + camera.uniform(0, 0.9) * (light - _blur(light, camera.uniform(0.8, 2)))
-    noise = rng.standard_normal((SIDE, SIDE, 1), np.float32) * 4 * camera.random() ** 2
-    return compress_jpeg(np.clip(light + noise + 0.5, 0, 255).astype(np.uint8), int(camera.integers(45, 98)))
+    noise = rng.standard_normal((*light.shape[:2], 1), np.float32) * 5 * camera.random() ** 2
+    image = compress_jpeg(np.clip(light + noise + 0.5, 0, 255).astype(np.uint8), int(camera.integers(35, 98)))
+    return np.asarray(cv2.resize(image, (SIDE, SIDE), interpolation=cv2.INTER_CUBIC), np.uint8)
 
 
 def _blur(values: cv2.typing.MatLike, sigma: float) -> Values:

@@ -19,15 +19,22 @@ import torch.nn.functional as F
 from safetensors.torch import load_file
 from torch import Tensor
 
-from isomer.datasets.masks import read_image_mask
 from isomer.media import open_frames
 from isomer.media.images.files import is_still_image, read_image
 from isomer.media.images.yuv import LUMA
-from isomer.networks.edges import SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
+from isomer.recipes.edges.photographs import read_photographs
 from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
-from isomer.recipes.edges.samples import STREAM_ERRORS, TRACKER_ERRORS, MapErrors, draw_sample, find_outline
+from isomer.recipes.edges.samples import (
+    STREAM_ERRORS,
+    TRACKER_ERRORS,
+    MapErrors,
+    draw_sample,
+    find_outline,
+    has_strands,
+)
 from isomer.recipes.edges.scenes import SceneMaker
 from isomer.recipes.progress import TrainingProgress
 from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
@@ -42,9 +49,10 @@ _RATE = 2.5e-3
 _TYPICAL_ERROR = 0.05  # of a sample, above which its weight falls
 _ROPE_WEIGHT = 8  # of a rope's pixels, beside that of all: they are so few that erasing them would cost nothing
 _HOLE_WEIGHT = 3  # of alpha that is missing well inside an object, where people see it at once
+_STEADINESS = 0.4  # weight of the change of the error since the frame before, which people see as flicker
 _DECAY = 0.4  # last fraction of the steps, in which the rate falls to 0
-_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 200, 16, 3000  # new scenes join during the training; each takes 2 MB
-_POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times
+_FIRST_SCENES, _STEPS_PER_SCENE, _MAX_SCENES = 200, 10, 3000  # new scenes join during the training; each takes 3 MB
+_POINTS = 200  # of `find_outline` for which a scene is drawn once more, up to three times; with hair twice as often
 _TEXTURE_INTERVAL = 8  # frames between the textures of a video
 _SAVE_EVERY = 500  # steps
 
@@ -66,7 +74,7 @@ class ScenePool:
                     np.save(temporary, self._maker(np.random.default_rng([0, self._count])))
             scene = np.load(path)
             outline = find_outline(scene)
-            self._scenes += [(scene, outline)] * min(-(-len(outline) // _POINTS), 3)
+            self._scenes += [(scene, outline)] * min(-(-len(outline) // _POINTS), 3) * (1 + has_strands(scene))
             self._count += 1
         rng = np.random.default_rng([1, step])
         chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
@@ -83,20 +91,22 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path, rate
     optimizer = torch.optim.AdamW(network.parameters(), betas=(0.9, 0.98), weight_decay=0.02, fused=True)
     average = MovingAverage(network, 0.998)
     progress = TrainingProgress(network, average.model, optimizer, weights)
-    losses, fine = [], torch.empty(0, TILE, TILE, 4, dtype=torch.uint8)
-    fine_truth = torch.empty(0, 1, TILE, TILE)
+    losses, fine = [], torch.empty(0, TILE, TILE, 5, dtype=torch.uint8)
+    fine_targets = torch.empty(0, TILE, TILE, 7, dtype=torch.uint8)
     for step in range(progress.resume() + 1, steps + 1):
         optimizer.param_groups[0]["lr"] = rate * min(step / 100, 1, (steps + 1 - step) / (_DECAY * steps))
-        tiles, targets, before, trust = pool.draw_batch(step)
+        tiles, targets, before, old_truth, trust = pool.draw_batch(step)
         last = torch.zeros(_BATCH + len(fine), TILE, TILE, 2, dtype=torch.uint8)
         last[_ALONE:_BATCH] = torch.stack([_recall(average.model, before[_ALONE:]), trust[_ALONE:]], -1)
         # The second pass of the step before shares the batch, so that both have the same batch statistics.
-        outputs = network(torch.cat([tiles, fine]), last)
-        alpha, truth = enlarge(outputs[:_BATCH], targets), targets[:, None, ..., 3] / 255
-        errors = compute_errors(alpha, truth)
-        emphasis = _ROPE_WEIGHT / 255 * targets[:, None, ..., 4] + _HOLE_WEIGHT * _find_inside(targets)
-        errors = errors + ((truth - alpha).relu() * emphasis).mean((1, 2, 3))
-        errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_truth)])
+        outputs = _run(network, torch.cat([tiles, fine]), last)
+        alpha, (truth, ropes, _, known) = enlarge(outputs[:_BATCH], targets), _split(targets)
+        emphasis = (_ROPE_WEIGHT * ropes + _HOLE_WEIGHT * _find_inside(targets)) * known
+        errors = compute_errors(alpha, targets) + ((truth - alpha).relu() * emphasis).mean((1, 2, 3))
+        old, weight = (last[:_BATCH].permute(0, 3, 1, 2) / 255).chunk(2, 1)
+        change = outputs[:_BATCH, :1].clamp(0, 1) - F.avg_pool2d(truth, 2) - (old - old_truth[:, None] / 255)
+        errors = errors + _STEADINESS * (change.abs() * weight).mean((1, 2, 3))
+        errors = torch.cat([errors, compute_errors(outputs[_BATCH:, :1], fine_targets)])
         loss = _TYPICAL_ERROR * (errors / _TYPICAL_ERROR).log1p().mean()  # hopeless samples shall not take all capacity
         optimizer.zero_grad()
         loss.backward()  # type: ignore[no-untyped-call]
@@ -105,17 +115,29 @@ def train(network: EdgeNetwork, pool: ScenePool, steps: int, weights: Path, rate
         average.update(network, step)
         losses.append(loss.item())
         middle = slice(TILE // 2, -TILE // 2)
-        fine, fine_truth = targets[:_FINE, middle, middle, :4].clone(), truth[:_FINE, :, middle, middle]
-        fine[..., 3] = (255 * alpha.detach()[:_FINE, 0, middle, middle].clamp(0, 1)).round()
+        fine_targets = targets[:_FINE, middle, middle]
+        told = tiles[:_FINE, ..., 4].repeat_interleave(2, 1).repeat_interleave(2, 2)
+        rough = (255 * alpha.detach()[:_FINE, 0].clamp(0, 1)).round().byte()
+        fine = torch.cat([fine_targets[..., :3], torch.stack([rough, told], -1)[:, middle, middle]], -1)
         if step % _SAVE_EVERY == 0 or step == steps:
             print(f"step {step}/{steps}  loss {np.mean(losses[-_SAVE_EVERY:]):.4f}", flush=True)
             progress.save(step)
     return average.model
 
 
+def _run(network: EdgeNetwork, tiles: Tensor, last: Tensor) -> Tensor:
+    outputs: Tensor = network(tiles[..., :4], last, tiles[..., 4:])
+    return outputs
+
+
+def _split(targets: Tensor) -> tuple[Tensor, ...]:
+    """Return alpha, ropes, hair and how well alpha is known, each [B, 1, n, n] in [0, 1]."""
+    return (targets[..., 3:].permute(0, 3, 1, 2).contiguous() / 255).chunk(4, 1)
+
+
 def _recall(network: EdgeNetwork, tiles: Tensor) -> Tensor:
     """Return 255 times the alpha of tiles, uint8 [B, TILE, TILE], a little blurred as by carrying it."""
-    alpha = network(tiles, torch.zeros_like(tiles[..., :2]))[:, :1].clamp(0, 1)
+    alpha = _run(network, tiles, torch.zeros_like(tiles[..., :2]))[:, :1].clamp(0, 1)
     blurred = F.avg_pool2d(alpha, 3, 1, 1, count_include_pad=False)
     return (255 * torch.lerp(alpha, blurred, 0.5 * torch.rand(len(alpha), 1, 1, 1))[:, 0]).round().byte()
 
@@ -135,25 +157,28 @@ def enlarge(outputs: Tensor, targets: Tensor) -> Tensor:
     return enlarged
 
 
-def compute_errors(alpha: Tensor, truth: Tensor) -> Tensor:
+def compute_errors(alpha: Tensor, targets: Tensor) -> Tensor:
     """Return the error of each alpha [B, 1, n, n] before clipping, and of its gradient, as [B]."""
+    truth, _, hair, known = _split(targets)
     # Beyond 0 and 1 it is right where the truth is pure, and costs less where not: so hard edges can be steep.
     clipped = alpha.clamp(0, 1)
     excess = (alpha - clipped) * ~(((alpha < 0) & (truth < 0.01)) | ((alpha > 1) & (truth > 0.99)))
     error = clipped - truth
     weights = F.interpolate(torch.from_numpy(TILE_WEIGHTS)[None, None], size=alpha.shape[2:])
+    area, weights = weights.sum(), weights * known
     is_soft = (truth > 0.03) & (truth < 0.97)  # these count twice, or the rare hair would lose against the plain sides
-    total = ((error.abs() + error.square() + 0.5 * excess.abs()) * (1 + is_soft) * weights).sum((1, 2, 3))
+    # The square makes a doubtful pixel half transparent, which looks right in hair and like smoke anywhere else.
+    total = ((error.abs() + hair * error.square() + 0.5 * excess.abs()) * (1 + is_soft) * weights).sum((1, 2, 3))
     total = total + 0.5 * (error.diff(dim=2).abs() * weights[:, :, 1:]).sum((1, 2, 3))
     total = total + 0.5 * (error.diff(dim=3).abs() * weights[..., 1:]).sum((1, 2, 3))
-    return total / weights.sum()
+    return total / area
 
 
 def export_edges(network: EdgeNetwork, path: Path) -> None:
     """Write the network as ONNX with float16 weights."""
-    inputs = {name: torch.zeros(2, TILE, TILE, size, dtype=torch.uint8) for name, size in (("tiles", 4), ("last", 2))}
+    inputs = {name: torch.zeros(2, TILE, TILE, size, dtype=torch.uint8) for name, size in INPUT_CHANNELS.items()}
     count = {0: torch.export.Dim("count")}
-    model = export_onnx(network.eval(), inputs, (count, count), "alpha").model_proto
+    model = export_onnx(network.eval(), inputs, (count,) * len(inputs), "alpha").model_proto
     store_as_float16(model)
     write_onnx(model, path)
 
@@ -176,14 +201,14 @@ def main() -> None:
     )
     parser.add_argument("--rate", type=float, default=_RATE, help="learning rate")
     arguments = parser.parse_args()
-    objects = [(read_image(image), read_image_mask(mask)) for image, mask in list_images(parser, arguments)]
+    objects = list(read_photographs(list_images(parser, arguments)))
     textures = [texture for path in arguments.textures for texture in _read_textures(path)]
     keep_freed_memory()
     torch.manual_seed(0)
     torch.set_flush_denormal(True)  # softmax yields such numbers, and processors are slow with them
     network = EdgeNetwork()
     if arguments.init:
-        network.load_state_dict(load_file(arguments.init), strict=False)  # new residual blocks change nothing
+        network.load_state_dict(load_file(arguments.init), strict=False)  # new layers change nothing at first
     map_scene, errors = (map_by_tracker, TRACKER_ERRORS) if arguments.tracker else (map_by_stream, STREAM_ERRORS)
     pool = ScenePool(SceneMaker(objects, textures, map_scene), arguments.weights.with_suffix(".scenes"), errors)
     trained = train(network, pool, arguments.steps, arguments.weights, arguments.rate)

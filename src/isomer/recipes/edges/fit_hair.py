@@ -1,0 +1,62 @@
+"""Fits the layer that finds hair and fur in the features of SAM 2.
+
+    python -m isomer.recipes.edges.fit_hair sam2_hair.npy --images FOLDER ...
+
+Each folder has `images` and `masks`; `isomer.recipes.edges.photographs` says how their hair is known.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import cv2
+import numpy as np
+
+from isomer.networks.hair import spread_hair
+from isomer.networks.sam2 import SMALL_SIDE, Sam2
+from isomer.recipes.arguments import create_parser, list_images, run_recipe
+from isomer.recipes.edges.photographs import Photograph, read_photographs
+from isomer.recipes.logistic import Values, fit
+from isomer.system.files import atomic_path
+from isomer.training.augmentation import degrade
+
+_PENALTY = 0.001  # of the squared weights
+_CELLS, _FUR_CELLS = 120, 30  # that are used of a photograph; with more of fur, all that is smooth would count as fur
+_HAIR_WEIGHT = 2  # how much likelier a cell with hair is used than another one: there are few
+_INNER_WEIGHT = 0.3  # the same for a cell away from the outline, where the answer is not needed
+
+
+def _draw_cells(rng: np.random.Generator, sam: Sam2, photograph: Photograph) -> tuple[Values, Values]:
+    """Return the features of some cells of a random close-up, and their parts of hair."""
+    x, y, width, height = cv2.boundingRect(photograph.mask)
+    if height > 2 * width or rng.random() < 0.3:  # most videos show only the upper part of a person
+        whole, height = height, round(height * np.exp(rng.uniform(-1.7, 0.3)))
+        y += round(max(whole - height, 0) * rng.random()) * (rng.random() < 0.3)
+    margin = round(max(width, height) * rng.uniform(0.03, 0.3))
+    part = np.s_[max(y - margin, 0) : y + height, max(x - margin, 0) : x + width + margin]
+    turns = int(rng.integers(4)) if rng.random() < 0.1 else 0
+    image, *masks = (np.ascontiguousarray(np.rot90(plane[part], turns)) for plane in photograph[:3])
+    cells = sam.encode(degrade(rng, image)[0], SMALL_SIDE).describe_cells()
+    inside, hair = (cv2.resize(m / np.float32(255), cells.shape[:2], interpolation=cv2.INTER_AREA) for m in masks)
+    share, is_object = spread_hair(hair, inside).clip(0, 1).ravel(), (inside > 0.3).view(np.uint8)
+    is_outline = cv2.morphologyEx(is_object, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8))
+    odds = np.maximum(is_outline, _INNER_WEIGHT * is_object).ravel() * (1 + (_HAIR_WEIGHT - 1) * share) + 1e-9
+    count = _FUR_CELLS if np.array_equal(photograph.hair, photograph.mask) else _CELLS
+    chosen = rng.choice(len(odds), min(count, np.count_nonzero(odds > 0.1)), replace=False, p=odds / odds.sum())
+    return cells.reshape(len(odds), -1)[chosen], share[chosen].astype(np.float32)
+
+
+def main() -> None:
+    """Fit and write the weights."""
+    parser = create_parser(__doc__, steps=150, has_videos=False)
+    parser.add_argument("weights", type=Path, help="output file, .npy")
+    arguments = parser.parse_args()
+    rng, sam = np.random.default_rng(0), Sam2()
+    known = (each for each in read_photographs(list_images(parser, arguments)) if each.is_hair_known)
+    features, targets = zip(*(_draw_cells(rng, sam, photograph) for photograph in known), strict=True)
+    with atomic_path(arguments.weights) as temporary:
+        np.save(temporary, fit(np.concatenate(features), np.concatenate(targets), arguments.steps, _PENALTY))
+
+
+if __name__ == "__main__":
+    run_recipe(main)
