@@ -73,10 +73,7 @@ FLOORS = {
 }
 """Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""
 
-NOT_YET_REACHED = {
-    ("default", "fresh", "fringe"),
-    *(("default", "points", measure) for measure in FLOORS["default"]["points"]),
-}
+NOT_YET_REACHED = {("default", "points", measure) for measure in FLOORS["default"]["points"]}
 """Floors that no release has reached, as (quality, set, measure). Remove one as soon as it holds."""
 
 TIME_LIMITS = {quality: {"whole": 1.2, "presenter": 1.2} for quality in QUALITIES}

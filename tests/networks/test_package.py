@@ -69,7 +69,7 @@ def test_weights_are_stored_once_and_in_float16(model: str) -> None:
     assert file.stat().st_size < NETWORKS[model].locate(".safetensors").stat().st_size / 2
 
 
-@pytest.mark.parametrize("name", [*NETWORKS["sam2"].files, "dinov2.onnx"])
+@pytest.mark.parametrize("name", [*(file for file in NETWORKS["sam2"].files if file.endswith(".onnx")), "dinov2.onnx"])
 def test_converted_weights_of_others_state_that_they_were_changed(name: str) -> None:
     onnx = pytest.importorskip("onnx")
     assert "Apache License 2.0. Changed by" in onnx.load(BUNDLED_WEIGHTS / name).doc_string

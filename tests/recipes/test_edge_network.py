@@ -11,7 +11,7 @@ from isomer.media.images.files import write_image
 from isomer.networks.edges import TILE
 from isomer.recipes.edges.hair import add_hair
 from isomer.recipes.edges.network import EdgeNetwork
-from isomer.recipes.edges.photographs import Photograph, read_photographs
+from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
 from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
 from isomer.recipes.edges.scenes import SIDE, SceneMaker
 from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
@@ -83,7 +83,7 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
     monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
     monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
     image, mask = scene.render(0)
-    pool = ScenePool(SceneMaker([Photograph(image, mask, 0 * mask, True)], [], map_by_stream), tmp_path / "scenes")
+    pool = ScenePool(SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_stream), tmp_path / "scenes")
     torch.manual_seed(0)
     untrained = EdgeNetwork().eval()
     for steps in (30, 60):

@@ -15,7 +15,7 @@ import numpy as np
 from isomer.networks.hair import spread_hair
 from isomer.networks.sam2 import SMALL_SIDE, Sam2
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
-from isomer.recipes.edges.photographs import Photograph, read_photographs
+from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
 from isomer.recipes.logistic import Values, fit
 from isomer.system.files import atomic_path
 from isomer.training.augmentation import degrade
@@ -26,7 +26,7 @@ _HAIR_WEIGHT = 2  # how much likelier a cell with hair is used than another one:
 _INNER_WEIGHT = 0.3  # the same for a cell away from the outline, where the answer is not needed
 
 
-def _draw_cells(rng: np.random.Generator, sam: Sam2, photograph: Photograph) -> tuple[Values, Values]:
+def _draw_cells(rng: np.random.Generator, sam: Sam2, photograph: LabelledPhoto) -> tuple[Values, Values]:
     """Return the features of some cells of a random close-up, and their parts of hair."""
     x, y, width, height = cv2.boundingRect(photograph.mask)
     if height > 2 * width or rng.random() < 0.3:  # most videos show only the upper part of a person

@@ -21,7 +21,7 @@ _ANIMALS = range(16, 26)  # IDs of COCO
 _MAY_BE_HAIRY = {"person", "teddy bear", "unknown"}
 
 
-class Photograph(NamedTuple):
+class LabelledPhoto(NamedTuple):
     """An RGB image with two masks of 0 and 255."""
 
     image: Image
@@ -39,7 +39,7 @@ class Photograph(NamedTuple):
         return self.mask & probability_to_uint8(hair)
 
 
-def read_photographs(files: Iterable[tuple[Path, Path]]) -> Iterator[Photograph]:
+def read_photographs(files: Iterable[tuple[Path, Path]]) -> Iterator[LabelledPhoto]:
     """Yield the photographs of pairs of an image and its mask.
 
     Hair is known from a mask in the folder `hair` beside `masks`, or else from the names in `labels.tsv`: an animal is
@@ -49,9 +49,9 @@ def read_photographs(files: Iterable[tuple[Path, Path]]) -> Iterator[Photograph]
     for image_file, mask_file in files:
         (image, mask), folder = read_image_with_mask(image_file, mask_file), mask_file.parent.parent
         if (hair_file := folder / "hair" / mask_file.name).exists():
-            yield Photograph(image, mask, read_image_mask(hair_file), is_hair_known=True)
+            yield LabelledPhoto(image, mask, read_image_mask(hair_file), is_hair_known=True)
             continue
         names = read_names(folder).get(mask_file.stem, ())
         is_furry = {CATEGORY_IDS.get(name) in _ANIMALS for name in names}
         is_known = len(is_furry) == 1 and _MAY_BE_HAIRY.isdisjoint(names)
-        yield Photograph(image, mask, mask * np.uint8(is_known and True in is_furry), is_known)
+        yield LabelledPhoto(image, mask, mask * np.uint8(is_known and True in is_furry), is_known)

@@ -13,7 +13,7 @@ from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
 from isomer.recipes.edges.hair import Values, add_hair
-from isomer.recipes.edges.photographs import Photograph
+from isomer.recipes.edges.photographs import LabelledPhoto
 from isomer.recipes.edges.ropes import draw_ropes
 from isomer.recipes.edges.rough_maps import MapScene
 from isomer.stream.edge_memory import estimate_flow
@@ -55,7 +55,7 @@ class SceneMaker:
         map_scene: Gives a scene its maps.
     """
 
-    def __init__(self, objects: Sequence[Photograph], textures: Sequence[Image], map_scene: MapScene) -> None:
+    def __init__(self, objects: Sequence[LabelledPhoto], textures: Sequence[Image], map_scene: MapScene) -> None:
         self._objects, self._textures, self._map_scene = objects, textures, map_scene
 
     def __call__(self, rng: np.random.Generator) -> Image:
