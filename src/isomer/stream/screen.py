@@ -87,7 +87,7 @@ def _find_missed_parts(is_thing: Mask, is_known: Mask, is_main: Mask) -> Mask:
     return np.asarray(cv2.dilate(parts.view(np.uint8), _AROUND) > foreign)
 
 
-def _ramp(values: _Values | float, start: float, end: float) -> _Values:
+def _ramp(values: NDArray[np.floating] | float, start: float, end: float) -> _Values:
     return np.asarray(np.clip((values - start) / (end - start), 0, 1), np.float32)
 
 

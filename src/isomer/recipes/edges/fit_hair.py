@@ -42,7 +42,7 @@ def _draw_cells(rng: np.random.Generator, sam: Sam2, photograph: LabelledPhoto) 
     is_outline = cv2.morphologyEx(is_object, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8))
     odds = np.maximum(is_outline, _INNER_WEIGHT * is_object).ravel() * (1 + (_HAIR_WEIGHT - 1) * share) + 1e-9
     count = _FUR_CELLS if np.array_equal(photograph.hair, photograph.mask) else _CELLS
-    chosen = rng.choice(len(odds), min(count, np.count_nonzero(odds > 0.1)), replace=False, p=odds / odds.sum())
+    chosen = rng.choice(len(odds), min(count, int(np.sum(odds > 0.1))), replace=False, p=odds / odds.sum())
     return cells.reshape(len(odds), -1)[chosen], share[chosen].astype(np.float32)
 
 
