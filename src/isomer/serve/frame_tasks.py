@@ -76,7 +76,8 @@ def _read_near(
         first, stop = max(position - reach, 0), min(position + reach + 1, len(results))
         start = first - first % get_memory_length(results.is_tracked)  # from where the edges remember
         for index in range(start, stop):
-            excerpt.append(results.frame_times[index], maps[index], picture=results.pictures[index])
+            picture, hair = results.pictures[index], results.read_hair(index)
+            excerpt.append(results.frame_times[index], maps[index], picture=picture, hair=hair)
         excerpt.has_old_edges, excerpt.is_tracked = results.has_old_edges, results.is_tracked
         excerpt.cuts = [cut - start for cut in results.cuts if start < cut < stop]
         hardware = {name: getattr(options, name) for name in ("backend", "device", "precision")}
