@@ -48,10 +48,11 @@ data:
   cache: features  # about 13 GB
   workers: 0
 optimizer:
+  name: muon
   steps: 10000  # about 13 hours on one core
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
-  learning_rate: 1.5e-3
-  encoder_learning_rate: 1.5e-3  # what is trained of the encoders starts from random weights
+  learning_rate: 3e-3
+  encoder_learning_rate: 3e-3  # what is trained of the encoders starts from random weights
   weight_decay: 0.05
   warmup: 100
   schedule: trapezoid
@@ -61,7 +62,7 @@ loss:
   boundary: 4  # or a thin held thing would count for almost nothing
 validation:
   path: davis-train  # all 30 sequences, for choices only
-  every: 500
+  every: 1000
   stride: 10
   size: [352, 192]
   images: 0

@@ -85,6 +85,13 @@ def test_frames_recur_with_other_motions_and_masks(config_file: Path) -> None:
     assert np.array_equal(build_samples(config)[199].flow, sample.flow)
 
 
+def test_late_samples_use_only_recent_frames(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("isomer.training.pool._FIRST_FRAMES", 2)
+    monkeypatch.setattr("isomer.training.pool._MAX_FRAMES", 3)
+    samples = build_samples(load_config(config_file, POOL))
+    assert 1 < len({samples[index].frame.tobytes() for index in range(80_000, 80_024)}) <= 2 + 3 + 24 // 8
+
+
 def test_features_are_cached_and_a_damaged_file_is_replaced(
     config_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

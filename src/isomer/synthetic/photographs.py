@@ -19,7 +19,7 @@ from isomer.synthetic.scene_sampler import SceneSampler
 _VEHICLES, _ANIMALS = range(2, 10), range(16, 26)  # IDs of COCO
 _RIDDEN = {"bicycle", "motorcycle", "horse", "boat", "elephant"}
 _MAX_HOLE = 0.22  # fraction of a photograph that may be filled in when it serves as a background
-_CACHED = 2048  # photographs in memory, about 1 MB each at 448 pixels
+_CACHED = 4096  # photographs in memory, about 1 MB each at 448 pixels
 
 
 class Photograph(NamedTuple):

@@ -34,6 +34,7 @@ from isomer.system.processes import exit_with_parent
 from isomer.system.stored_formats import TRAINING_STATE
 from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig, TrainConfig
 from isomer.training.interrupt import STOP_SIGNALS
+from isomer.training.muon import Muon
 from isomer.training.pool import PooledSamples
 from isomer.training.samples import Batch, TrainingSamples, collate
 from isomer.weights import HubFile
@@ -96,7 +97,7 @@ def build_optimizer(model: Isomer, config: OptimizerConfig) -> torch.optim.AdamW
             decay = config.weight_decay if decays else 0.0
             if group:
                 groups.append({"params": group, "lr": rate, "peak": rate, "weight_decay": decay})
-    return torch.optim.AdamW(groups)
+    return Muon(groups) if config.name == "muon" else torch.optim.AdamW(groups)
 
 
 def _has_decay(name: str, parameter: Tensor) -> bool:

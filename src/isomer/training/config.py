@@ -141,7 +141,7 @@ class DataConfig(_Section):
 
 
 class OptimizerConfig(_Section):
-    """AdamW and its schedule.
+    """The optimizer and its schedule.
 
     After the warm-up, a trapezoid stays at the peak, so that the run can be prolonged, and then decays with
     1 - sqrt(fraction of the decay) (Hägele et al., NeurIPS 2024).
@@ -160,6 +160,7 @@ class OptimizerConfig(_Section):
     final: Fraction = 0.02  # fraction of the peak at which the cosine or the decay ends
     clip: Annotated[float, Field(gt=0)] = 2.0  # maximum norm of the gradient
     ema: Fraction = 0.998  # decay of the averaged weights, which are validated and saved; lower in the first steps
+    name: Literal["adamw", "muon"] = "adamw"  # `muon` needs fewer steps from random weights
 
     @model_validator(mode="after")
     def _check_decay(self) -> OptimizerConfig:

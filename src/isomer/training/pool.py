@@ -21,6 +21,8 @@ from isomer.training.features import load_features
 from isomer.training.samples import Sample, TrainingSamples, draw_camera, estimate_flow_image
 
 _FIRST_FRAMES = 64  # size of the pool at the first step
+# Further frames of all sizes that stay in use. A run that goes on without its cache computes only these again.
+_MAX_FRAMES = 800
 _DEGRADED = 0.5  # fraction of the flows that are estimated on frames with blur, noise or compression
 
 # Two frames, the mask of all objects in the first, that of the main ones, and the files.
@@ -28,7 +30,7 @@ _Pair = tuple[Image, Image, NDArray[np.uint8], NDArray[np.uint8], tuple[str, ...
 
 
 class PooledSamples(TrainingSamples):
-    """Samples whose frames come from a pool that grows by one for every `data.reuse` samples; see `TrainingSamples`.
+    """Samples whose frames come from a pool that gets a new one for every `data.reuse` samples; see `TrainingSamples`.
 
     A frame depends only on the seed, its size and its number in the pool, so its features can be cached. Its motion
     depends on the index of the sample.
@@ -50,7 +52,9 @@ class PooledSamples(TrainingSamples):
         shapes = {1: data.wide, -1: data.tall, 0: 1 - data.wide - data.tall}
         fraction = shapes[int(np.sign(size[0] - size[1]))] / len(data.sizes)  # of the samples that have this size
         # Newer frames are likelier, so that the first ones are used at most twice as often as the mean.
-        number = int((_FIRST_FRAMES + index * fraction / data.reuse) * np.sqrt(rng.random()))
+        count = _FIRST_FRAMES + index * fraction / data.reuse
+        retired = max(count - _FIRST_FRAMES - _MAX_FRAMES * fraction, 0)
+        number = int(retired + (count - retired) * np.sqrt(rng.random()))
         frame_rng = np.random.default_rng((self._config.seed, 3, *size, number))
         is_frozen = rng.random() < data.drop_motion
         if self.videos and frame_rng.random() < data.real:
