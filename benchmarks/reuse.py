@@ -47,7 +47,8 @@ def measure(video: Path, options: Sequence[str] = ()) -> Times:
 def _run(record: str, *arguments: str) -> int:
     """Run the command with reuse, and write the processor seconds of its storing into a file."""
     from isomer.cli.main import main
-    from isomer.pipeline import reuse, store, stored_parts
+    from isomer.pipeline import reuse, store, stored_edges, stored_parts
+    from isomer.results import Results
 
     seconds = []
 
@@ -60,6 +61,7 @@ def _run(record: str, *arguments: str) -> int:
         return call
 
     steps = {store: ["append_maps"], stored_parts.StoredWork: ["_write"], reuse: ["compute_key", "_prune"]}
+    steps |= {stored_edges: ["_encode"], Results: ["compute_checksum"]}
     for owner, names in steps.items():
         for name in names:
             setattr(owner, name, add_time(getattr(owner, name)))

@@ -19,9 +19,10 @@ from isomer.cli.main import main
 from isomer.errors import warn_about_maps
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
-from isomer.pipeline import find_objects, reuse
+from isomer.pipeline import find_objects, reuse, stored_edges
 from isomer.pipeline.store import Store
 from isomer.results import Results
+from isomer.stream.edge_refiner import EdgeRefiner
 from isomer.stream.stream import Stream
 
 OPTIONS = {"tracking": 448, "detail": 0, "edges": "map", "formats": ["probabilities"], "reuse": True}
@@ -60,6 +61,42 @@ def test_a_second_run_loads_no_network_and_writes_the_same(options, loads, monke
     monkeypatch.setattr("isomer.editing.workspace.load_sam2", None)
     assert run(**options) == first
     assert (len(first), len(loads)) == (5, 1)
+
+
+@pytest.mark.parametrize(
+    "options",
+    [{"edges": "refined"}, {"edges": "matte", "formats": ["mattes"]}, {"edges": "refined", "keep": [2]}],
+)
+def test_a_second_run_has_the_same_edges_without_computing_them(options, monkeypatch):
+    first = run(**options)
+    monkeypatch.setattr(EdgeRefiner, "_estimate", None)
+    assert run(**options) == first
+
+
+def test_other_objects_or_another_kind_get_edges_of_their_own():
+    for options in {"keep": [1]}, {"keep": [2]}, {"keep": [2], "edges": "map"}, {"keep": [2], "edges": "matte"}:
+        options = {"edges": "refined", "end": 2, "formats": ["mattes"]} | options
+        assert run(**options) == run(**options, reuse=False)
+
+
+def test_damaged_edges_are_computed_again(store):
+    options, rng = {"edges": "refined", "tracking": 0, "end": 2}, np.random.default_rng(0)
+    expected = run(**options)
+    [file] = store.glob("*/edges.zip")
+    data = file.read_bytes()
+    for place in [*rng.integers(len(data), size=3), *(len(data) - rng.integers(1, 450, size=7))]:
+        file.write_bytes(data[:place] + bytes([data[place] ^ 64]) + data[place + 1 :])
+        assert run(**options) == expected
+
+
+@pytest.mark.parametrize("cause", ["a full disk", "their limit"])
+def test_edges_that_do_not_fit_leave_nothing_behind(cause, store, monkeypatch):
+    def fail(*_):
+        raise OSError(28, "No space left on device")
+
+    monkeypatch.setattr(stored_edges, *(("_encode", fail) if cause == "a full disk" else ("_MAX_BYTES", 1)))
+    assert run(edges="refined", tracking=0) == run(edges="refined", tracking=0, reuse=False)
+    assert [file.name for file in store.glob("*/*")] == ["finished.zip"]
 
 
 def test_commands_reuse_by_default_and_say_so(loads, caplog):

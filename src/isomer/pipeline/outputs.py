@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from contextlib import closing, suppress
+from contextlib import closing, nullcontext, suppress
 from functools import partial
 from itertools import islice, starmap
 from pathlib import Path
@@ -30,6 +30,7 @@ from isomer.pipeline.points import Location
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
 from isomer.pipeline.store import LateObjectError, Store, load_stream, plan_segmenting
+from isomer.pipeline.stored_edges import open_edges, read_edges, store_edges
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.stream.edge_refiner import EdgeRefiner, get_memory_length
@@ -122,8 +123,12 @@ def _read_store(store: Store) -> SegmentedFrames:
         store.fill()  # which only says that the maps are those of an earlier run
         yield from read_results(frames, store.results, options)
     else:
-        with closing(store.stream.add_edges(store.follow())) as segmented:
-            yield from _warn_if_empty(segmented, options.threshold, frames)
+        file, compute_key = store.results.edges_file, partial(_compute_edges_key, store.results, options)
+        with (
+            closing(store.stream.add_edges(store.follow())) as segmented,
+            closing(store_edges(segmented, file, compute_key)) as stored,
+        ):
+            yield from _warn_if_empty(stored, options.threshold, frames)
 
 
 def select_maps(results: Results, options: VideoOptions) -> MapSequence:
@@ -165,35 +170,8 @@ def read_results(
 
     With `positions`, it yields only the frames at these positions of the results.
     """
-    maps = select_maps(results, options)
     selected = _select_objects(results, options) if options.needs_ids else None
-    edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    runtime = Runtime.from_options(options)
-    refine_edges = EdgeRefiner(
-        edges,
-        runtime,
-        options.window,
-        keeps_network,
-        is_tracked=results.is_tracked,
-    ).start_video()
-
-    def refine(frame: Frame, position: int) -> SegmentedFrame:
-        frame, values = frame.replace(picture=results.pictures[position]), maps[position]
-        if not results.has_old_edges or options.edges == "map":
-            return refine_edges(frame, values, results.read_hair(position))
-        from isomer._legacy.edges import restore_old_edges
-
-        return restore_old_edges(refine_edges(frame, values, None), values, options.window)
-
-    refined: Iterator[SegmentedFrame]
-    if positions is None:
-        start = 0
-        refined = starmap(refine, zip(frames, range(len(maps)), strict=True))
-    else:
-        start, stop, times = positions.start, positions.stop, results.frame_times
-        first = start - start % get_memory_length(results.is_tracked)  # the edges are those of a run on all frames
-        excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
-        refined = islice(map(refine, excerpt, range(first, stop)), start - first, None)
+    start, refined = positions.start if positions else 0, _add_edges(frames, results, options, keeps_network, positions)
     starts = {start, *results.cuts}
     segmented: Iterator[SegmentedFrame] = (
         frame.replace(starts_shot=True) if position in starts else frame
@@ -205,7 +183,7 @@ def read_results(
         segmented = objects.add_labels(segmented, options.threshold, selected)
     elif selected and (name := results.objects.common_name(selected)):
         segmented = (frame.replace(names={1: name}) for frame in segmented)
-    with closing(prefetch(segmented, options.ahead)) as stream:
+    with closing(refined), closing(prefetch(segmented, options.ahead)) as stream:
         is_all_dropped = selected == set() and bool(results.objects.objects)
         if is_all_dropped:
             warnings.warn("keep and drop leave no object", stacklevel=2)
@@ -217,6 +195,45 @@ def read_results(
             warnings.warn(describe_unsure_shots(results, options, shots), stacklevel=2)
         checked = stream if is_all_dropped else _warn_if_empty(stream, options.threshold, frames)
         yield from _count_if_shown(checked, positions or results, progress)
+
+
+def _add_edges(
+    frames: Iterable[Frame], results: Results, options: VideoOptions, keeps_network: bool, positions: range | None
+) -> SegmentedFrames:
+    """Yield the frames of `read_results` with their edges, which are computed unless the last output had the same."""
+    maps, runtime = select_maps(results, options), Runtime.from_options(options)
+    edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
+    refine_edges = EdgeRefiner(
+        edges, runtime, options.window, keeps_network, is_tracked=results.is_tracked
+    ).start_video()
+    compute_key = partial(_compute_edges_key, results, options)
+
+    def refine(frame: Frame, position: int) -> SegmentedFrame:
+        frame, values = frame.replace(picture=results.pictures[position]), maps[position]
+        if stored:
+            return read_edges(stored, position, frame, values, is_soft=edges == "matte")
+        if not results.has_old_edges or options.edges == "map":
+            return refine_edges(frame, values, results.read_hair(position))
+        from isomer._legacy.edges import restore_old_edges
+
+        return restore_old_edges(refine_edges(frame, values, None), values, options.window)
+
+    with open_edges(results.edges_file, compute_key) or nullcontext() as stored:
+        if positions is None:
+            refined = starmap(refine, zip(frames, range(len(maps)), strict=True))
+            yield from refined if stored else store_edges(refined, results.edges_file, compute_key)
+        else:
+            start, stop, times = positions.start, positions.stop, results.frame_times
+            first = start - start % get_memory_length(results.is_tracked)  # the edges are those of a run on all frames
+            excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
+            yield from islice(map(refine, excerpt, range(first, stop)), start - first, None)
+
+
+def _compute_edges_key(results: Results, options: VideoOptions) -> bytes:
+    """Return all that the edges depend on, beside the frames and the program."""
+    selected = _select_objects(results, options) if options.needs_ids else None
+    settings = options.edges, options.window, Runtime.from_options(options), options.needs_ids
+    return ascii((results.compute_checksum(), settings, selected and sorted(selected))).encode()
 
 
 def write_outputs(

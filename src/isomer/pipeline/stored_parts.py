@@ -4,7 +4,8 @@ A folder of such work has
 
     0.zip, 48.zip, ...   parts, each named after its first position; the shards of a batch are such parts too
     96.npz               the tracker's state, with which a run can go on at that position
-    finished.zip         one part with all frames and their objects; it replaces the others
+    finished.zip         one part with all frames and their objects; it replaces the files above
+    edges.zip            the edges of the last output; see `stored_edges`
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ from isomer.results.result_files import DAMAGE
 from isomer.stream.frame_maps import Beginnings, LateObject
 from isomer.system.files import atomic_path, discard, report_write_errors
 
-_BEGINNINGS, _FINISHED, _STATE = "beginnings.json", "finished.zip", ".npz"
+_BEGINNINGS, _FINISHED, _EDGES, _STATE = "beginnings.json", "finished.zip", "edges.zip", ".npz"
 _BY_ID = "names", "holders", "guesses"
 
 _log = logging.getLogger(__name__)
@@ -40,6 +41,7 @@ class StoredWork:
 
     def __init__(self, folder: Path | None = None, may_write: bool = True) -> None:
         self._folder, self.may_write = folder, may_write and folder is not None
+        self.edges_file = folder and folder / _EDGES
 
     def restore_finished(self, results: Results, beginnings: Beginnings) -> bool:
         """Fill empty results if the work is finished, and return whether it is."""
@@ -80,7 +82,7 @@ class StoredWork:
         if self._write(_FINISHED, lambda path: save_part(path, results, beginnings)):
             assert self._folder
             for file in self._folder.iterdir():
-                if file.name != _FINISHED:
+                if file.name != _FINISHED and Path(_EDGES).stem not in file.name:  # also while it has a hidden name
                     discard(file)
 
     def _write(self, name: str, write: Callable[[Path], object]) -> bool:

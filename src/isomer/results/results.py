@@ -14,6 +14,7 @@
 from __future__ import annotations
 
 import copy
+import hashlib
 import json
 import zipfile
 from bisect import bisect_right
@@ -58,6 +59,7 @@ class Results:
         undone: Steps that can be restored, the next one first.
         has_old_edges: Whether a version up to 0.3.0 made the results; they keep its edges, and so their masks.
         is_tracked: Whether the tracker has drawn the maps of the first step, which decides the weights for the edges.
+        edges_file: File in the cache in which outputs keep their edges for the next run; None to keep none.
     """
 
     def __init__(self, folder: Path | None = None, threshold: float = 0.5) -> None:
@@ -75,6 +77,7 @@ class Results:
         self.steps: list[Step] = []
         self.undone: list[Step] = []
         self.has_old_edges = self.is_tracked = False
+        self.edges_file: Path | None = None
 
     @classmethod
     def open(cls, path: Path) -> Results:
@@ -210,6 +213,13 @@ class Results:
         """Return the positions of the frames that a step has written."""
         names = self._files.list_names(f"{_step_folder(number)}{_MAPS}")
         return [position for position in range(len(self)) if f"{position:05d}.png" in names]
+
+    def compute_checksum(self) -> str:
+        """Return a text that changes with any frame, object or step."""
+        checksum = hashlib.sha256()
+        for name, data in self._read_files():
+            checksum.update(name.encode() + data)
+        return checksum.hexdigest()
 
     # Writing
 
