@@ -145,6 +145,25 @@ def test_doubtful_furniture_is_no_object_while_somebody_may_still_come(color_sam
     assert length < 100 or frames[95].mask()[truths[95] == 2].mean() > 0.9
 
 
+def test_a_product_at_rest_is_an_object_although_its_votes_are_unsure_of_a_quarter(color_sam):
+    def doubt_the_saucer(_, values):
+        values[len(values) * 120 // 192 :] *= 0.7
+
+    images, truths = render([MovingBox(BLUE, (90, 80), lambda n: (100, 60))], 80)
+    assert worst(create_segmenter(ErringBackend(doubt_the_saucer))(images), truths, 1) > 0.9
+
+
+def test_a_guest_who_stands_still_is_kept_although_the_tracker_takes_the_host_for_them_earlier(color_sam):
+    def take_any_color(features, *memories):
+        found = attend(features, *memories)
+        return found if found.coarse.any() else found._replace(coarse=features.fine > 0)
+
+    attend, color_sam.attend = color_sam.attend, take_any_color
+    guest = MovingBox(BLUE, (60, 80), lambda n: (max(220, 320 - 25 * (n - 48)), 60))
+    images, truths = render([MovingBox(RED, (70, 90), lambda n: (30 + n % 2, 50)), guest], 96)
+    assert worst(list(create_segmenter()(images))[-8:], truths[-8:], 1, 2) > 0.9
+
+
 def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(color_sam):
     def hide_the_left(_, values):
         values[:, : values.shape[1] // 3] = 0

@@ -14,6 +14,7 @@ from isomer.objects.detection.things import is_same_box, list_beings
 from isomer.objects.geometry import box_around, contact, coverage, draw_box, is_covered, subtract
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.attached import touches
+from isomer.objects.tracking.disputes import count_settled, find_dispute, outline_again
 from isomer.objects.tracking.evidence import Candidacy, Evidence, decide, is_held_in
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_furniture, find_newcomer, has_new_region
@@ -23,6 +24,7 @@ from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import WaitingKeys
 
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
+_MAJORITY = 0.75  # fraction of the votes that have to ask for a change of an outline
 _MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
 
 
@@ -71,6 +73,7 @@ class ObjectGroup:
         self._needs_votes = False  # whether the last choice had too few for something large that is new
         self._is_chosen = False  # whether the shot has had an object
         self._next_try = 0  # position of the last key frame from which on a small region may be tried
+        self._next_correction = 0  # the same for another outline of an object
         self._thing_search = ThingSearch(self._waiting, detect, seeks_leashes)
 
     @property
@@ -101,6 +104,7 @@ class ObjectGroup:
         self._end([track for track in self.tracks if track.holder])
         if not self._in_front:
             self._begin_things()
+            self._correct_outlines()
         self._is_chosen |= bool(self.tracks)
 
     def trace(self, tracks: Sequence[Track], position: int) -> None:
@@ -287,6 +291,37 @@ class ObjectGroup:
         added = subtract(track.logits[first] > 0, drawn)
         return bool(added.any()) and not _is_attached(added, drawn)
 
+    def _correct_outlines(self) -> None:
+        """Let the votes question the outlines. A first one is questioned before any frame has it."""
+        if self.votes.keys[-1] < self._next_correction:
+            return
+        for track in (track for track in self.tracks if track.may_hold):
+            for is_missing in (True,) if self._is_generous else (True, False):
+                for _ in range(_ROUNDS):
+                    if not self._correct(track, is_missing):
+                        break
+
+    def _correct(self, track: Track, is_missing: bool) -> bool:
+        """Replace an object's outline by one of another frame, if that settles a dispute; return whether it does."""
+        masks = track.read_masks(self.votes.positions)
+        votes, drawn = ({n: read(n) for n in masks} for read in (self.votes.__getitem__, self._unite))
+        dispute = find_dispute(votes, masks, drawn, is_missing=is_missing)
+        if len(dispute.regions) < (needed := max(MIN_NEW_VOTES, _MAJORITY * len(masks))):
+            return False
+        self._next_correction = self.votes.keys[-1] + TRACKING.retry_interval
+        position, region = list(dispute.regions.items())[len(dispute.regions) // 2]
+        close_up = self.tracker.find_close_up(position, drawn[position] | region)
+        if (logits := outline_again(close_up, track.logits[position], region, is_missing=is_missing)) is None:
+            return False
+        rival = Track([close_up.memorize(logits)], {position: logits})
+        self.trace([rival], position)
+        if count_settled(dispute, votes, masks, rival.read_masks(masks)) < needed:
+            return False
+        # The frames before the first key frame are finished, so the change begins after it.
+        rival.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
+        track.references, track.memories, track.logits = rival.references, rival.memories, track.logits | rival.logits
+        return True
+
     def _begin_things(self) -> None:
         """Track the candidates for held things into all key frames that wait, and keep those that pass."""
         if not self._count_room_for_things():
@@ -320,13 +355,14 @@ class ObjectGroup:
                 track.remove(target)
 
     def _may_jump(self, track: Track, source: int, target: int) -> bool:
-        """An object jumps only to where a vote shows it, and a thing to its holder or in flight."""
+        """An object jumps only to a free place that a vote shows, and a thing to its holder or in flight."""
         mask = track.logits[target] > 0
         if track.holder:
             if touches(mask, self.tracker.unite([other for other in self.tracks if not other.holder], target) > 0.5):
                 return True
             return source in track.logits and self._waiting.is_flying(target, mask)
-        shown = (self.votes[target] > 0.5) & ~self._refused.get(target, np.False_)
+        taken = self.tracker.unite([other for other in self.tracks if other is not track], target) > 0.5
+        shown = (self.votes[target] > 0.5) & ~taken & ~self._refused.get(target, np.False_)
         return coverage(shown, mask) >= (TRACKING.lost_support if source in track.logits else TRACKING.min_support)
 
     def _walk(self, position: int) -> list[tuple[int, int]]:
