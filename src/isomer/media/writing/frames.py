@@ -119,5 +119,5 @@ def warn_if_empty(
         lower = math.floor(highest * 1000) / 1000 or highest / 2
         advice = f" at threshold {threshold:g}; use threshold={lower:g}" if lower > lowest else ""
         if lowest and not advice:
-            advice = "; choose a part in which something moves (start, end, crop)"
+            advice = "; choose the object with a point, such as at=0.5,0.5@0"
         warnings.warn(f"{name}: no object found, all masks are empty{advice}", stacklevel=2)
