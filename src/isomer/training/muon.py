@@ -35,7 +35,7 @@ class Muon(torch.optim.AdamW):
                 parameter.mul_(1 - group["lr"] * group["weight_decay"])
                 parameter.sub_(update.reshape_as(parameter), alpha=group["lr"] * _ADAM_SIZE * max(update.shape) ** 0.5)
                 parameter.grad = None
-        return super().step(closure)  # type: ignore[no-untyped-call]
+        return super().step(closure)
 
 
 def _orthogonalize(matrix: Tensor) -> Tensor:

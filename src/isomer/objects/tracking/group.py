@@ -304,7 +304,7 @@ class ObjectGroup:
     def _correct(self, track: Track, is_missing: bool) -> bool:
         """Replace an object's outline by one of another frame, if that settles a dispute; return whether it does."""
         masks = track.read_masks(self.votes.positions)
-        votes, drawn = ({n: read(n) for n in masks} for read in (self.votes.__getitem__, self._unite))
+        votes, drawn = {n: self.votes[n] for n in masks}, {n: self._unite(n) for n in masks}
         dispute = find_dispute(votes, masks, drawn, is_missing=is_missing)
         if len(dispute.regions) < (needed := max(MIN_NEW_VOTES, _MAJORITY * len(masks))):
             return False
