@@ -287,6 +287,7 @@ def test_segmenter_refuses_an_object_threshold_outside_0_to_1(network: Isomer, o
         Segmenter(network, device="cpu")([], object_threshold)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("options", [{"key_interval": 1, "smoothing": 0}, {"key_interval": 1}, {"key_interval": 6}])
 def test_segmenter_gives_the_same_ids_as_tracking_its_stored_results(
     options: dict[str, Any], monkeypatch: pytest.MonkeyPatch

@@ -24,6 +24,7 @@ def track_shots(shots):
         return np.array(list(tracker.objects().labels))
 
 
+@pytest.mark.heavy
 def test_objects_keep_their_ids_through_a_thousand_shots():
     single, twins = np.zeros((2, 24, 64), np.float32)
     single[4:14, 4:14] = twins[4:12, 4:12] = twins[4:12, 54:61] = 1
@@ -65,6 +66,7 @@ def correct_shots(count):
         tracemalloc.stop()
 
 
+@pytest.mark.heavy
 def test_the_frames_of_corrected_shots_do_not_stay_in_memory():
     correct_shots(1)  # loads the network
     assert correct_shots(4) - correct_shots(2) < 2 * 48 * 192 * 256 * 3

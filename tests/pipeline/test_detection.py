@@ -124,6 +124,7 @@ def test_a_batch_resumes_only_under_the_same_terms(color_network, capsys):
     assert "contains a batch with --commercial" in capsys.readouterr().err
 
 
+@pytest.mark.heavy
 def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monkeypatch):
     opened, locate = set(), NetworkSpec.locate
     monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
@@ -211,6 +212,7 @@ def segment_boxes(boxes, length, **options):
     return list(Segmenter(edges="map", **options)([frame.image for frame in frames])), truths
 
 
+@pytest.mark.heavy
 def test_a_named_thing_is_traced_back_to_where_it_comes_in_and_keeps_one_id(color_network):
     dog = MovingBox(BLUE, (60, 50), lambda n: (max(320 - 4 * (n - 30), 150), 100))
     frames, truths = segment_boxes([MovingBox(RED, (60, 120), lambda n: (20 + n // 2, 30)), dog], 130, names=True)
@@ -219,6 +221,7 @@ def test_a_named_thing_is_traced_back_to_where_it_comes_in_and_keeps_one_id(colo
     assert frames[-1].names == {1: "person", 2: "dog"}
 
 
+@pytest.mark.heavy
 def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, color_sam, monkeypatch):
     monkeypatch.setattr(ColorBackend, "start", lambda *_: pytest.fail("the main network runs"))
     people = [MovingBox(RED, (50, 120), lambda n: (20 + n, 30)), MovingBox(YELLOW, (50, 120), lambda n: (200, 30 + n))]
@@ -314,6 +317,7 @@ def list_unhidden(boxes, count, options):
     return {(index, n) for index, n in pairs if same[index][truths[index] == n].mean() > 0.1}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("options", ["--keep person", "--keep all"])
 @pytest.mark.parametrize("frames", [range(4, 5), range(7, 10)])
 def test_somebody_small_who_looks_in_is_hidden_too(color_network, options, frames, caplog):

@@ -62,6 +62,7 @@ def test_clear_votes_correct_a_first_outline_in_all_frames(monkeypatch, is_outli
     assert set(keeps_thing(monkeypatch, lambda _: not is_outlined, is_outlined=is_outlined)) == {not is_outlined}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("vote", "is_outlined"),
     [(lambda _: 0.7, False), (lambda _: 0.3, True), (lambda n: n == 2, False), (lambda n: n != 2, True)],

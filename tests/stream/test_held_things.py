@@ -54,6 +54,7 @@ def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(colo
     assert list(stream.draw_maps(images, MapTask(has_objects=True)))[-1].holders == {2: 1}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("selection", "kept"),
     [
@@ -96,6 +97,7 @@ def test_a_shadow_is_not_taken_along(color_sam):
     assert not any(frame.mask()[156:166].any() for frame in frames)
 
 
+@pytest.mark.heavy
 def test_a_thing_that_is_put_down_ends(color_sam):
     walker = MovingBox(RED, (60, 100), lambda n: (250 - 3 * n // 2, 50))
     bag = MovingBox(BLUE, (30, 30), lambda n: (220 - 3 * min(n, 60) // 2, 20))
@@ -125,6 +127,7 @@ SITTER = MovingBox(RED, (120, 110), lambda n: (90 + n // 3 % 2, 30))
 MUG = MovingBox(BLUE, (36, 44), lambda n: (130, 108))
 
 
+@pytest.mark.heavy
 def test_a_thing_at_rest_in_front_of_somebody_leaves_no_hole(color_sam):
     images, truths = render([SITTER, MUG], 110)
     assert measure_kept(segment(images, TraceBackend()), truths, 2).min() > 0.9
@@ -147,6 +150,7 @@ def test_the_detector_tells_a_thing_that_people_hold_from_furniture(color_sam, n
     assert (last.names, last.holders) == (({2: "cup"}, {2: 1}) if is_kept else ({}, {}))
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("height", "is_kept"), [(192, False), pytest.param(120, True, marks=pytest.mark.slow)])
 def test_somebody_who_only_sweeps_past_the_lens_is_left_out(color_sam, height, is_kept):
     passer = MovingBox(BLUE, (90, height), lambda n: (6 * (n - 75), 0))
@@ -155,6 +159,7 @@ def test_somebody_who_only_sweeps_past_the_lens_is_left_out(color_sam, height, i
         assert (measure_kept(segment(images, ColorBackend()), truths, 2).mean() > 0.5) == is_kept
 
 
+@pytest.mark.heavy
 def test_a_guest_who_is_suddenly_there_and_sits_still_is_kept(color_sam):
     guest = MovingBox(BLUE, (60, 80), lambda n: (220, 60) if n >= 70 else None)
     images, truths = render([MovingBox(RED, (70, 90), lambda n: (40 + n % 2, 50)), guest], 170)
@@ -164,6 +169,7 @@ def test_a_guest_who_is_suddenly_there_and_sits_still_is_kept(color_sam):
     assert not any(frame.mask()[:, 200:].any() for frame in frames[:60])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("size", "step", "vote", "is_kept"),
     [((36, 40), 0, 0.95, False), ((36, 40), 1, 0.95, True), ((80, 90), 0, 0.95, True), ((36, 40), 0, 1, True)],
@@ -180,6 +186,7 @@ def test_only_a_small_doubtful_thing_that_is_as_still_as_a_picture_is_left_out(c
     assert set(measure_kept(segment(images, Doubting()), truths, 2) > 0.5) == {is_kept}
 
 
+@pytest.mark.heavy
 def test_an_object_that_has_faded_out_is_gone_although_sam_remembers_it(color_sam):
     images, _ = render([MovingBox(RED, (70, 90), lambda n: (100 + min(n, 50) // 2, 50))], 130)
     title = np.full_like(images[0], 240)
@@ -208,6 +215,7 @@ def test_an_object_that_differs_only_in_its_color_has_not_faded(color_sam):
     assert all(frame.mask()[60:130, 110:160].all() for frame in segment(images, ColorBackend()))
 
 
+@pytest.mark.heavy
 def test_a_candidate_whose_jumps_need_further_votes_is_judged_by_those_that_proposed_it(color_sam):
     images, truths = render([MovingBox(RED, (50, 60), lambda n: (20 + 200 * (n // 4 % 2), 60 + n % 2))], 60)
     with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):

@@ -52,6 +52,7 @@ def lose_lower_half(number, values):
     values[len(values) // 2 :] *= number % 3 != 0
 
 
+@pytest.mark.heavy
 def test_sam_keeps_a_part_that_the_network_loses_and_each_shot_has_its_own_object():
     first, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + 4 * n, 60))], 4)
     second, more = render([MovingBox(BLUE, (50, 40), lambda n: (220, 20 + 4 * n))], 2)
@@ -105,6 +106,7 @@ def test_a_small_object_is_kept_in_all_frames_or_in_none(color_sam, blinks):
     ] * 8
 
 
+@pytest.mark.heavy
 def test_somebody_who_walks_in_leaves_and_returns_is_there_from_the_start_and_keeps_the_id(color_sam):
     def walk(n):
         return (
@@ -133,6 +135,7 @@ def test_somebody_who_hurries_through_an_empty_shot_is_found(color_sam):
     assert not any(frame.mask().any() for frame in frames[:48] + frames[100:])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("probability", "length", "is_taken"), [(0.7, 110, False), (1, 110, True), (0.7, 20, True)])
 def test_doubtful_furniture_is_no_object_while_somebody_may_still_come(color_sam, probability, length, is_taken):
     def doubt_the_furniture(_, values):
@@ -153,6 +156,7 @@ def test_a_product_at_rest_is_an_object_although_its_votes_are_unsure_of_a_quart
     assert worst(create_segmenter(ErringBackend(doubt_the_saucer))(images), truths, 1) > 0.9
 
 
+@pytest.mark.heavy
 def test_a_guest_who_stands_still_is_kept_although_the_tracker_takes_the_host_for_them_earlier(color_sam):
     def take_any_color(features, *memories):
         found = attend(features, *memories)
@@ -176,6 +180,7 @@ def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(col
     assert worst(frames[28:], truths[28:], 2) > 0.8
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("left", "is_kept"), [(70, True), (215, False)])
 def test_weak_votes_keep_a_moving_thing_only_in_front_of_an_object(color_sam, left, is_kept):
     def show_little_of_it(number, values):
@@ -189,6 +194,7 @@ def test_weak_votes_keep_a_moving_thing_only_in_front_of_an_object(color_sam, le
     assert {frame.mask()[truth == 2].mean() > 0.8 for frame, truth in zip(frames, truths, strict=True)} == {is_kept}
 
 
+@pytest.mark.heavy
 def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
     def show_it_alone(_, values):
         values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5
@@ -199,6 +205,7 @@ def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_s
     assert worst(create_segmenter(ErringBackend(show_it_alone))(noisy), truths, 1) > 0.7
 
 
+@pytest.mark.heavy
 def test_an_object_stays_in_its_own_frames_if_the_tracker_later_goes_over_to_another(color_sam):
     def hide_the_top(_, values):
         values[: len(values) * 3 // 5] = 0
@@ -215,6 +222,7 @@ def test_an_object_stays_in_its_own_frames_if_the_tracker_later_goes_over_to_ano
     assert worst(frames[-10:], truths[-10:], 3) > 0.8
 
 
+@pytest.mark.heavy
 def test_late_fast_motion_gets_key_frames_and_calm_motion_few(color_sam):
     def move(n):
         return 40 + n // 4 + 25 * max(5 - abs(n - 150), 0), 60
@@ -235,6 +243,7 @@ def test_frames_wait_for_a_bounded_time(color_sam):
                 assert next(read) <= 60 + MAX_DELAY + 10  # the flow and the cuts read a few more
 
 
+@pytest.mark.heavy
 def test_the_time_of_a_video_that_the_flow_cannot_follow_is_bounded(color_sam):
     images, _ = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 150)
     with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
@@ -332,6 +341,7 @@ def test_an_arm_that_reaches_back_in_is_found_by_its_last_sighting(color_sam):
     assert worst(frames[42:49], truths[42:49], 1) > 0.8
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("smoothing", "is_steady"), [(1, True), (0, False)])
 def test_a_part_is_there_before_sam_has_made_up_its_mind(color_sam, smoothing, is_steady):
     find_all, advance = CloseUp.find_all, KeyFrameTracker.advance
@@ -356,6 +366,7 @@ def test_a_part_is_there_before_sam_has_made_up_its_mind(color_sam, smoothing, i
     assert (worst(frames, truths, 1) > 0.9) == is_steady
 
 
+@pytest.mark.heavy
 def test_who_leaves_after_fast_motion_gets_key_frames_although_that_has_used_up_the_time(color_sam):
     def jump(n):
         return (20 + 97 * n % 200, 20 + 53 * n % 80) if n < 96 else (100 + n % 2, 50) if n < 130 else None
@@ -366,6 +377,7 @@ def test_who_leaves_after_fast_motion_gets_key_frames_although_that_has_used_up_
     assert worst(frames[120:], truths[120:], 1) > 0.9
 
 
+@pytest.mark.heavy
 def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch):
     boxes = [
         MovingBox(RED, (70, 80), lambda n: (20 + 12 * abs(n % 20 - 10), 20)),
@@ -380,6 +392,7 @@ def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch)
     assert len(results[0]) == 80
 
 
+@pytest.mark.heavy
 def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypatch):
     shot = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 24)[0]
     begin, advance, counts = KeyFrameTracker.begin, KeyFrameTracker.advance, []
@@ -399,6 +412,7 @@ def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypat
     assert counts[2] <= 0.6 * counts[0]
 
 
+@pytest.mark.heavy
 def test_a_small_close_up_stands_in_for_every_second_calm_key_frame_of_a_long_shot(color_sam):
     images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n // 16, 60))], 720)
     with patch.object(KeyFrameTracker, "confirm", return_value=False):
@@ -417,6 +431,7 @@ def test_a_short_fast_shot_gets_more_votes_than_its_sparse_key_frames(color_sam,
     assert 4 <= backend.calls <= 5
 
 
+@pytest.mark.heavy
 def test_a_calm_shot_gets_few_votes_and_only_these_need_the_users_flow(color_sam):
     images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n // 16, 60))], 300)
     backend, flow = ErringBackend(), Mock(wraps=DISFlow())
