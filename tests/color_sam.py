@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 import cv2
 import numpy as np
+from drawn_objects import find_extremes
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, touched_regions
@@ -27,8 +28,10 @@ class ColorSam:
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         self.encoded += side > SMALL_SIDE
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
-        is_high = small > small.max(axis=2, keepdims=True) - np.ptp(small, axis=2, keepdims=True) / 2
-        colors = np.where(np.ptp(small, axis=2) > 70, is_high @ (1, 2, 4), 0)
+        lowest, highest = find_extremes(small)
+        saturation = highest - lowest
+        is_high = small > (highest - saturation / 2)[..., None]
+        colors = np.where(saturation > 70, is_high @ (1, 2, 4), 0)
         return Features(colors, colors, colors < 0)
 
     def find_hair(self, features: Features) -> NDArray[np.float32]:

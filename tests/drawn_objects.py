@@ -52,13 +52,20 @@ def render_boxes(
         yield SegmentedFrame(index, image, index / 24, f"{index:05d}", probability=probability), labels
 
 
+def find_extremes(images: NDArray[np.uint8]) -> tuple[NDArray[np.uint8], NDArray[np.uint8]]:
+    """Return the lowest and the highest channel of each pixel; `min` and `max` are slow along so short an axis."""
+    red, green, blue = np.moveaxis(images, -1, 0)
+    return np.minimum(np.minimum(red, green), blue), np.maximum(np.maximum(red, green), blue)
+
+
 class ColorBackend(Backend):
     """A backend that segments what is not gray."""
 
     stride, workers = 32, 1
 
     def start(self, frames: NDArray[np.uint8], flows: NDArray[np.uint8]) -> Callable[[], NDArray[np.float32]]:
-        saturation = frames.max(axis=-1).astype(np.float32) - frames.min(axis=-1)
+        lowest, highest = find_extremes(frames)
+        saturation = np.float32(highest - lowest)
         return lambda: np.clip((saturation - 40) / 80, 0, 1)
 
 
