@@ -123,6 +123,7 @@ def test_the_extra_for_tests_has_the_packages_of_all_others() -> None:
     assert {package for extra in extras for package in list_packages(extra)} == set(list_packages("test"))
 
 
+@pytest.mark.heavy
 def test_pip_accepts_the_commands_for_other_packages(pip: list[str]) -> None:
     others = [command for command in find_pip_commands() if not re.search(r"(?:^|[ \"])\.", command)]
     command = [*pip, "--no-deps", *(word for command in others for word in shlex.split(command))]

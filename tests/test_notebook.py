@@ -28,6 +28,7 @@ def clip(tmp_path: Path) -> Path:
     return path
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(not has_weights("isomer_efficientnet_lite0"), reason="no weights come with this package")
 def test_quickstart_runs(clip: Path) -> None:
     nbclient = pytest.importorskip("nbclient", reason="needs nbclient")

@@ -111,6 +111,7 @@ def test_sheets_show_consecutive_frames(tmp_path, monkeypatch, options, runs, co
             assert np.array_equal(tile[16:], expected[16:])  # below the number
 
 
+@pytest.mark.heavy
 @needs_wait4
 def test_the_command_runs_once_for_its_options(tmp_path, capsys) -> None:
     write_video(tmp_path / "data")

@@ -621,6 +621,7 @@ def test_unknown_model_is_reported_before_any_video(
     assert "isomer_mobilenet: unknown model" in capsys.readouterr().err
 
 
+@pytest.mark.heavy
 def test_a_ray_for_this_machine_takes_a_loopback_address(monkeypatch: pytest.MonkeyPatch) -> None:
     """Ray reads the setting once, at its import; so this needs a new process, which ends before Ray starts."""
     if find_spec("ray") is None:

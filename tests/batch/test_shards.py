@@ -63,9 +63,23 @@ CHANGING = [0.0] * 3 + [0.7] * 150 + [6.0] * 4 + [0.7] * 40 + [0.0] * 100
 @pytest.mark.parametrize(
     ("motion", "stride", "max_frames", "extra_options"),
     [
-        pytest.param(CHANGING, 1, 150, {}, id="changing"),
-        pytest.param([3.0] * 30, 1, 24, {"smoothing": 0.0, "formats": tuple(OUTPUT_FORMATS)}, id="all formats"),
-        pytest.param([0.0] * 6 + [0.35] * 590, 2, 150, {"views": 2, "max_step": 8}, id="strided, looks back as well"),
+        pytest.param(CHANGING, 1, 150, {}, id="changing", marks=pytest.mark.heavy),
+        pytest.param(
+            [3.0] * 30,
+            1,
+            24,
+            {"smoothing": 0.0, "formats": tuple(OUTPUT_FORMATS)},
+            id="all formats",
+            marks=pytest.mark.heavy,
+        ),
+        pytest.param(
+            [0.0] * 6 + [0.35] * 590,
+            2,
+            150,
+            {"views": 2, "max_step": 8},
+            id="strided, looks back as well",
+            marks=pytest.mark.heavy,
+        ),
         pytest.param([0.7] * 30, 1, 24, {"objects": True, "formats": OBJECT_FORMATS, "edges": "refined"}, id="objects"),
     ],
 )
@@ -98,6 +112,7 @@ def test_merged_shards_equal_the_unsharded_video(
     assert not (tmp_path / "parts").exists()
 
 
+@pytest.mark.heavy
 def test_merged_shards_know_their_cuts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """An object is placed anew in each shot, also in one that begins with a shard."""
     monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: ColorBackend())
@@ -132,6 +147,7 @@ class RandomFlow:
         return np.full((16, 16, 2), fraction * self.diagonal, np.float32)
 
 
+@pytest.mark.heavy
 @settings(max_examples=5)
 @given(
     seed=st.integers(0, 2**16),

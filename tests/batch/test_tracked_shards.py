@@ -49,6 +49,7 @@ def create_stream():
     return Segmenter(backend=RedBackend(), tracking=448, detail=0, size=128)._stream
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("length", "restarts"), [(INTERVAL + 12, [0]), pytest.param(310, [0, 2 * INTERVAL], marks=pytest.mark.slow)]
 )

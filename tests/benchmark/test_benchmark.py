@@ -91,6 +91,7 @@ def test_command_compares_two_configurations(
     assert second["peak_memory_bytes"]["process"] > 0
 
 
+@pytest.mark.heavy
 def test_openvino_reports_parts_and_runs_exported_files(
     network: Isomer, weights: Path, clip: Path, tmp_path: Path
 ) -> None:
@@ -116,6 +117,7 @@ def test_openvino_reports_parts_and_runs_exported_files(
     assert first.parameters
 
 
+@pytest.mark.heavy
 def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The nodes are real, their times are not: 1, 5 and 3 seconds in three runs, of which OpenVINO reports means."""
     ov = pytest.importorskip("openvino")
@@ -135,6 +137,7 @@ def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path, monkeyp
     assert (second, third) == (5 * first, 3 * first)
 
 
+@pytest.mark.heavy
 def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Timing the parts slows the network; here the clock jumps by a day."""
     clock, jumps = time.perf_counter, []
@@ -160,6 +163,7 @@ def test_a_stage_is_timed_without_those_that_it_calls(monkeypatch: pytest.Monkey
     assert stages == {"inner": [1, 2], "outer": [20]}
 
 
+@pytest.mark.heavy
 def test_the_requested_format_is_measured(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     clock, jumps = time.perf_counter, []
     monkeypatch.setattr(time, "perf_counter", lambda: clock() + sum(jumps))
@@ -219,6 +223,7 @@ def test_video_with_one_frame_is_refused(scene: Scene, tmp_path: Path, capsys: p
     assert "one.mp4: has only one frame; motion needs at least two" in capsys.readouterr().err
 
 
+@pytest.mark.heavy
 def test_fusion_benchmark_runs(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     """In this process, because each new one would import PyTorch; the settings of PyTorch stay."""
     import fusion

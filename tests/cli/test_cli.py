@@ -107,6 +107,7 @@ def test_python_m_isomer_runs_the_command() -> None:
     assert result.stderr.startswith("isomer: nope: unknown model")
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(os.name == "nt", reason="shells there close no streams")
 @pytest.mark.parametrize("redirections", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
 def test_command_works_with_closed_standard_streams(redirections: str, folder: Path) -> None:
@@ -182,6 +183,7 @@ def test_max_pixels_applies_to_every_command_that_reads_images(command: str, run
     assert not list(mask_inputs.glob("out*")) or command.startswith(("prepare", "predict"))
 
 
+@pytest.mark.heavy
 def test_max_pixels_can_be_raised_above_the_default(run: Run, tmp_path: Path) -> None:
     (tmp_path / "masks").mkdir()
     cv2.imwrite(str(tmp_path / "masks" / "0.png"), np.zeros((8200, 8200), np.uint8))

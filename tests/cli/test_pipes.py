@@ -95,6 +95,7 @@ def test_named_pipes_carry_what_files_have(
     assert result.has_alpha == (name in ("cutout", "prores"))
 
 
+@pytest.mark.heavy
 def test_frames_leave_before_the_input_ends(clip: Path, pool: ThreadPoolExecutor) -> None:
     data = remux(clip, "-an", "-vf", "loop=30:8,setpts=N/25/TB,scale=96:64", "-r", "25", "-f", "yuv4mpegpipe")
     has_output = Event()
@@ -124,6 +125,7 @@ def test_a_pipe_named_mp4_gets_mp4(clip: Path, pool: ThreadPoolExecutor) -> None
         assert len(list(file.decode(video=0))) == COUNT
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("name", "start"), [("coco", b"{"), ("zip", b"PK"), ("cutout-webp", b"RIFF"), ("gif", b"GIF")])
 def test_other_files_arrive_whole(
     clip: Path, name: str, start: bytes, capfdbinary: pytest.CaptureFixture[bytes]

@@ -78,6 +78,7 @@ def test_samples_of_a_step_have_the_same_size(stills: Path) -> None:
     assert set(sizes) == {48, 64, 80}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("real", [0.0, 1.0])
 def test_wide_samples_have_about_as_many_pixels(stills: Path, videos: Path, real: float) -> None:
     square, wide = (

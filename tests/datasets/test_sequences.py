@@ -107,6 +107,7 @@ def test_a_video_with_every_fifth_frame_has_pairs(tmp_path: Path) -> None:
     assert [(a.stem[-2:], b.stem[-2:]) for a, b in sequence.pairs(2)] == [("00", "10"), ("10", "20")]
 
 
+@pytest.mark.heavy
 def test_prepare_resumes_with_the_missing_sequences(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for name in ("goose", "swan"):
         lay_out(tmp_path / "in", "davis", name)

@@ -64,6 +64,7 @@ def one_self_test(monkeypatch: Patch) -> None:
     monkeypatch.setattr(networks, "check_networks", check_networks_once)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("one_self_test")
 def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     monkeypatch.setattr(
@@ -81,6 +82,7 @@ def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
     assert f"opencv    {cv2.__version__}" in text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("one_self_test")
 def test_json_report_has_details(capsys: Capture, shared_cache: Path) -> None:
     output = report(capsys)
@@ -149,6 +151,7 @@ def run_command(*arguments: str, environment: dict[str, str]) -> subprocess.Comp
     return subprocess.run([*start, *arguments], env=environment, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.heavy
 def test_damaged_package_does_not_stop_the_other_checks(damaged_pyav: dict[str, str]) -> None:
     process = run_command("doctor", environment=damaged_pyav)
     assert (process.returncode, process.stderr) == (1, "")
@@ -241,6 +244,7 @@ def test_missing_codecs_are_reported(monkeypatch: Patch) -> None:
     assert result.message.startswith("FFmpeg cannot write VP9 and cannot read AV1; run: pip install ")
 
 
+@pytest.mark.heavy
 def test_checked_encoders_match_the_output_formats(tmp_path: Path) -> None:
     codecs = {"h264": "H.264", "hevc": "HEVC", "vp9": "VP9", "prores": "ProRes", "webp": "WebP", "gif": "GIF"}
     outputs = segment_video(self_test._CLIP, tmp_path, formats=list(OUTPUT_FORMATS), device="cpu", size=192).outputs

@@ -53,6 +53,7 @@ def test_a_click_has_the_key_frames_and_the_close_ups_of_its_quality(color_sam):
     assert not usual[224]  # they would only give maps of hair, which no correction stores
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("pan", [0, 3])
 def test_a_lost_object_does_not_turn_into_scenery_and_may_return(color_sam, pan):
     """The stand-in takes anything red for the thing; here it does so only while the thing itself is away."""

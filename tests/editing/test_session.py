@@ -71,6 +71,7 @@ def test_a_click_on_a_missing_part_completes_the_object_and_leaves_the_other():
     assert worst(session.masks(2), 2) == 1
 
 
+@pytest.mark.heavy
 def test_a_click_splits_objects_that_share_an_id():
     session = share_one_id()
     assert session.select(0, ON_BLUE[0] / WIDTH, ON_BLUE[1] / HEIGHT) == 2
@@ -78,6 +79,7 @@ def test_a_click_splits_objects_that_share_an_id():
     assert worst(session.masks(1), 1) > 0.99
 
 
+@pytest.mark.heavy
 def test_a_click_removes_one_of_two_objects_that_share_an_id_and_undo_restores_it():
     session = share_one_id()
     session.click(0, *ON_BLUE, remove=True)
@@ -89,6 +91,7 @@ def test_a_click_removes_one_of_two_objects_that_share_an_id_and_undo_restores_i
     assert worst(session.masks(), 1) > 0.9
 
 
+@pytest.mark.heavy
 def test_a_click_drops_a_whole_object_from_its_shot_only():
     session = open_session(TRUTH, cuts=[3])
     session.click(1, *ON_BLUE, remove=True)
@@ -103,6 +106,7 @@ def test_a_click_to_remove_on_the_background_changes_nothing():
     assert worst(session.masks(), 1, 2) == 1
 
 
+@pytest.mark.heavy
 def test_interrupted_tracking_is_finished_after_another_click_and_by_another_session():
     with Session(IMAGES) as session:
         session.click(0, *ON_RED)
@@ -177,6 +181,7 @@ def test_a_click_on_a_missing_part_adds_nothing_on_the_far_side_of_the_object():
     assert not mask[:, 100:].any()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("missing", "is_tracked"), [(range(8), True), (range(70), True), (range(8), False)])
 def test_tracking_stops_where_it_agrees_with_the_stored_masks(color_sam, missing, is_tracked):
     frames, truths = zip(*render_boxes([MovingBox(RED, (90, 110), lambda n: (20 + n, 40))], 70), strict=True)

@@ -320,6 +320,7 @@ def _die(_: int) -> None:
     os.kill(os.getpid(), signal.SIGKILL)
 
 
+@pytest.mark.heavy
 def test_killed_worker_is_reported_in_one_line():
     with pytest.raises(InputError, match=r"^workers=1: a worker process was killed"):  # noqa: SIM117
         with process_pool(1, "workers") as pool:
@@ -542,6 +543,7 @@ def test_json_has_no_nan(dataset, tmp_path):
     assert document["methods"]["ours"]["mean"]["T-mean"] is None  # T is published for neither sequence
 
 
+@pytest.mark.heavy
 def test_all_plots_are_written_and_not_blank(two_methods, tmp_path):
     pytest.importorskip("matplotlib")
     result = evaluate_vsod(*two_methods, measures=["J", "MAE", "Fbeta", "E"])

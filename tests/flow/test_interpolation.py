@@ -195,6 +195,7 @@ def test_key_interval_1_runs_the_network_on_every_frame(network: Isomer) -> None
     assert len(list(segmenter(frames))) == frame_count == 9
 
 
+@pytest.mark.heavy
 def test_interpolated_masks_score_as_well_as_predicted_ones() -> None:
     pytest.importorskip("torch")
     frames = SceneSource(draw_scene(np.random.default_rng(0), (428, 240)), 13)

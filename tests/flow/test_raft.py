@@ -65,6 +65,7 @@ def test_the_shipped_weights_are_the_published_ones(shared: Path) -> None:
     assert all(torch.equal(shipped[name], tensor) for name, tensor in published.items())
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("run", [in_openvino, in_onnxruntime])
 def test_runtimes_compute_what_pytorch_does_at_any_size(scene: Scene, run: Run) -> None:
     """With 64, 104 and 128 pixels, pyramid levels have 1, 2 and 3 cells per side, and some an odd number."""
@@ -149,6 +150,7 @@ def test_error_for_an_unknown_estimator_lists_the_known_ones() -> None:
         create_flow("farneback")
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("frame", "grid"),
     [((854, 480), (400, 224)), ((480, 854), (224, 400)), ((16, 16), (304, 304)), ((3000, 30), (3000, 64))],

@@ -64,6 +64,7 @@ def test_an_added_object_stays_with_its_id_until_it_leaves(correction):
     assert not (objects.labels[38] == 2).any()
 
 
+@pytest.mark.heavy
 def test_later_corrections_see_the_added_object():
     maps, _ = correct(POINT, Correction(22, remove=((286 / 320, 125 / 180),)))
     assert iou(maps[22] > 127, TRUTH[22] == 1) > 0.95
@@ -92,6 +93,7 @@ def test_corrections_of_earlier_projects_and_jobs_keep_their_effect():
     assert iou(correct(earlier)[1].labels[22] == 2, TRUTH[22] == 2) < 0.5
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("object_id", [None, 3])
 def test_an_object_that_is_removed_and_added_again_stays_in_the_other_frames(object_id):
     erase_all = Correction(5, mask=dict(encode_rle(np.zeros_like(TRUTH[5]))))
@@ -100,6 +102,7 @@ def test_an_object_that_is_removed_and_added_again_stays_in_the_other_frames(obj
     assert min(iou(maps[index] > 127, TRUTH[index] == 1) for index in (0, 20, 39)) > 0.8
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("x", "stays"), [(176, True), (152, False)])
 def test_click_on_the_edge_trims_an_added_object_and_click_in_the_middle_removes_it(x, stays):
     maps, _ = correct(POINT, Correction(5, remove=((x / 320, 125 / 180),)))

@@ -24,6 +24,7 @@ def read_masks(project: Path) -> np.ndarray:
     return np.stack([read_gray(path) > 0 for path in sorted(folder.iterdir())])
 
 
+@pytest.mark.heavy
 def test_a_project_is_migrated_once_and_its_files_stay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     shutil.copy(STORED / "cars.mp4", tmp_path)
     project = Path(shutil.copy(STORED / "project/held.isomer.json", tmp_path))

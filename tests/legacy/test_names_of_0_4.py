@@ -80,6 +80,7 @@ def test_options_tell_what_they_need(values: dict[str, Any], expected: tuple[boo
     assert (options.redraws, options.needs_choice, options.needs_results) == expected
 
 
+@pytest.mark.heavy
 def test_track_objects_finds_the_car_that_a_segmenter_has_left_out(cars: list[SegmentedFrame]) -> None:
     truth = decode_gray((STORED / "masks/cars.png").read_bytes(), "cars.png").reshape(-1, 180, 320)[:3]
     labels = np.array([frame.labels for frame in track_objects(iter(cars), keep=["all"])])

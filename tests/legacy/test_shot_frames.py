@@ -3,6 +3,7 @@
 from functools import partial
 
 import numpy as np
+import pytest
 
 from isomer._legacy.corrections import shot_frames
 from isomer._legacy.corrections.shot_frames import ShotReader
@@ -15,6 +16,7 @@ FRAMES = [Frame(2 * n, np.roll(NOISE if n < CUT else ~NOISE, n, 1), n / 24, str(
 TIMES = [FrameTime(frame.index, frame.time) for frame in FRAMES]
 
 
+@pytest.mark.heavy
 def test_shots_do_not_depend_on_earlier_corrections(monkeypatch):
     monkeypatch.setattr(shot_frames, "find_affected_frames", partial(shot_frames.find_affected_frames, reach=5))
     reader = ShotReader(lambda positions: [FRAMES[n] for n in positions])

@@ -206,6 +206,7 @@ def test_audio_is_in_sync_with_a_stride(tmp_path: Path, stride: int) -> None:
     assert_in_sync(write(write_video(tmp_path / "clip.mp4", [0.4, 1.2], frame_times(0.04)), ".mp4", stride), [0.4, 1.2])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize("codec", ["aac", "libopus", "pcm_s16le"])
 @pytest.mark.parametrize("start", [-0.5, 0.3])
@@ -223,6 +224,7 @@ def test_gaps_in_the_audio_are_kept(tmp_path: Path, suffix: str, codec: str) -> 
     assert_in_sync(write(video, suffix), [0.2, 1.6], tolerance=0.03)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize("layout", ["mono", "stereo", "5.1", "5.1(side)"])
 def test_the_number_of_channels_is_kept(tmp_path: Path, suffix: str, layout: str) -> None:

@@ -90,6 +90,7 @@ def test_a_matte_is_the_alpha_of_the_cutout() -> None:
     assert np.abs(read(convert("matte"), "L") - alpha).mean() < 1
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(not shutil.which("ffmpeg"), reason="needs the ffmpeg program")
 @pytest.mark.parametrize(("name", "tolerance"), [("composites", 0.5), ("composite", 3.5), ("hevc", 7)])
 @pytest.mark.parametrize("title", ["title.png", "title.mov"])

@@ -261,6 +261,7 @@ def test_videos_keep_the_time_stamps(tmp_path: Path, format_name: str) -> None:
     assert np.allclose([frame.time for frame in frames], times, atol=1e-3)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("format_name", [*VIDEOS, "gif", "webp"])
 @pytest.mark.parametrize("last_duration", [0.0, 0.05, 2.0])
 def test_the_last_frame_keeps_its_duration(clip: Path, format_name: str, last_duration: float) -> None:
@@ -321,6 +322,7 @@ def test_colors_survive_writing_and_reading(tmp_path: Path) -> None:
         assert np.abs(output_image[y, x].astype(int) - image[y, x]).max() <= 6
 
 
+@pytest.mark.heavy
 def test_writing_is_deterministic(short_clip: Path, tmp_path: Path) -> None:
     source = open_frames(short_clip)
     for format_name in OUTPUT_FORMATS:
@@ -332,6 +334,7 @@ def test_writing_is_deterministic(short_clip: Path, tmp_path: Path) -> None:
             assert a.read_bytes() == b.read_bytes()
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(sys.platform != "linux", reason="keeps the process to one core")
 @pytest.mark.parametrize("format_name", VIDEOS)
 def test_the_bytes_do_not_depend_on_the_number_of_cores(tmp_path: Path, format_name: str) -> None:

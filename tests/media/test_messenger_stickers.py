@@ -143,6 +143,7 @@ def test_a_long_video_is_shortened_with_a_warning(messenger: str) -> None:
     assert sum(check_limits(path, messenger).durations) == milliseconds
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("fps", "step"), [("30.02", 1), ("29.97", 1), ("60.05", 2), ("90.1", 3), ("9.99", 1)])
 def test_a_rate_that_is_slightly_off_loses_no_frames(fps: str, step: int) -> None:
     write_ball(list(range(60, 180, 10)), radius=20)
@@ -214,6 +215,7 @@ def test_a_batch_chooses_the_format_of_the_messenger() -> None:
     assert BatchOptions(sticker_for="discord").output_settings()["outputs"] == ["cutout-gif"]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("name", "side"), [("out.webp", 1024), ("out.gif", 801)])
 def test_an_animation_has_exactly_the_requested_side(name: str, side: int) -> None:
     write_ball([100, 110])

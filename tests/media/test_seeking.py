@@ -69,6 +69,7 @@ def test_seeking_gives_the_same_frames(name: str, tmp_path: Path, monkeypatch: p
     assert len(decoded) < 25 or name in OTHERS
 
 
+@pytest.mark.heavy
 @settings(max_examples=40)
 @given(st.lists(st.integers(8, 90), min_size=8, max_size=14), st.sampled_from([".mkv", ".mov"]))
 def test_the_time_of_a_frame_starts_with_that_frame_at_any_rate(

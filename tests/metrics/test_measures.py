@@ -130,6 +130,7 @@ def test_measures_are_symmetric_and_in_range(pair):
         assert compute(WeightedFMeasure(), annotation, annotation) == pytest.approx(1)
 
 
+@pytest.mark.heavy
 @settings(max_examples=60)
 @given(arrays(bool, st.tuples(st.integers(1, 30), st.integers(1, 200))), st.integers(1, 90))
 def test_dilation_matches_a_disk(mask, radius):

@@ -51,6 +51,7 @@ def expected(shared: Path):
     return json.loads(file.read_text())["sets"]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", SETS)
 def test_davis_protocol_matches_the_official_tools(shared: Path, expected, name):
     result = _evaluate(shared, name, "davis", ("J", "F", "MAE", "S", "Fbeta", "wFbeta", "E"))
@@ -70,6 +71,7 @@ def test_davis_protocol_matches_the_official_tools(shared: Path, expected, name)
     )
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ["osvos", "shiftblur", "corner"])
 def test_all_frames_protocol_matches_the_official_tool(shared: Path, expected, name):
     result = _evaluate(shared, name, "all-frames", ("J", "F"))
@@ -80,6 +82,7 @@ def test_all_frames_protocol_matches_the_official_tool(shared: Path, expected, n
                 assert sequence_scores.scores[f"{measure}-{kind}"] == pytest.approx(value, abs=1e-12, rel=0)
 
 
+@pytest.mark.heavy
 def test_published_protocol_takes_means_from_all_frames_and_the_rest_from_inner_ones(shared: Path, expected):
     result = _evaluate(shared, "osvos", "isomer", ("J", "F"))
     all_frames = expected["osvos"]["davis2017_evaluation_unsup_all_frames"]["sequences"]

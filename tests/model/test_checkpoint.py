@@ -77,7 +77,7 @@ def assert_same_weights(a: Isomer, b: Isomer) -> None:
 # --- the published checkpoints
 
 
-@pytest.mark.parametrize("encoder", ["mit_b0", "swin_tiny"])
+@pytest.mark.parametrize("encoder", ["mit_b0", pytest.param("swin_tiny", marks=pytest.mark.heavy)])
 @torch.no_grad()
 def test_published_checkpoint_gives_the_published_outputs(encoder: str, shared: Path, tmp_path: Path) -> None:
     sys.path.insert(0, str(shared / "reference"))
@@ -110,6 +110,7 @@ def test_published_checkpoint_gives_the_published_outputs(encoder: str, shared: 
         np.testing.assert_allclose(mean.numpy(), expected[f"stage{index + 1}_mean"], rtol=0, atol=2e-4)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("prefix", "wrapped", "zipped"), [("module.", True, False), ("", True, True), ("module.", False, True)]
 )
@@ -174,6 +175,7 @@ def test_float16_files_have_exact_vectors_and_load_as_float32(model: Isomer, tmp
     torch.testing.assert_close(loaded(frame, flow), model(frame, flow), rtol=0.02, atol=0.02)
 
 
+@pytest.mark.heavy
 def test_files_of_the_same_model_are_identical(model: Isomer, tmp_path: Path) -> None:
     metadata = {f"key{i}": str(i) for i in range(8)}
     first, second, third = (tmp_path / f"{name}.safetensors" for name in "abc")
@@ -487,6 +489,7 @@ def imagenet_paths(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
     return {path.stem: path for path in folder.iterdir()}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ENCODERS)
 def test_weights_of_another_encoder_are_refused(name: str, imagenet_paths: dict[str, Path]) -> None:
     encoder = ENCODERS[name]()
@@ -523,6 +526,7 @@ def test_encoder_weights_are_refused_as_a_network(tmp_path: Path) -> None:
 # --- by name
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", list_models())
 @torch.no_grad()
 def test_models_accept_any_size_and_process_samples_separately(name: str) -> None:

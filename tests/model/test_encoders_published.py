@@ -98,6 +98,7 @@ def test_mit_matches_transformers() -> None:
         assert_maps_match(network(x), list(reference(x, output_hidden_states=True).hidden_states))
 
 
+@pytest.mark.heavy
 @torch.no_grad()
 def test_swin_matches_transformers() -> None:
     transformers = pytest.importorskip("transformers", minversion="5.23")

@@ -51,6 +51,7 @@ def test_wrappers_and_prefixes_are_removed(wrapper: str, prefix: str, state: Sta
     assert_loads(tmp_path / "a.pth", state)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ["a.pth.tar", "a.pt", "a.ckpt", "a.bin", "checkpoint"])
 def test_any_suffix_loads(name: str, state: State, tmp_path: Path) -> None:
     torch.save(state, tmp_path / name)

@@ -40,7 +40,12 @@ def run_detail(runtime: Runtime) -> list[np.ndarray]:
 
 @pytest.mark.parametrize(
     ("run", "backend"),
-    [(run_appearance, "openvino"), (run_appearance, "onnx"), (run_sam2, "openvino"), (run_detail, "openvino")],
+    [
+        pytest.param(run_appearance, "openvino", marks=pytest.mark.heavy),
+        pytest.param(run_appearance, "onnx", marks=pytest.mark.heavy),
+        pytest.param(run_sam2, "openvino", marks=pytest.mark.heavy),
+        (run_detail, "openvino"),
+    ],
 )
 def test_integers_agree_with_floating_point(run, backend: str) -> None:
     pytest.importorskip("openvino")
@@ -50,6 +55,7 @@ def test_integers_agree_with_floating_point(run, backend: str) -> None:
         assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.98
 
 
+@pytest.mark.heavy
 def test_transposed_weights_become_convolutions_too() -> None:
     """ONNX stores those of layers on a plain list of tokens so, as in the memory attention."""
     pytest.importorskip("openvino")
@@ -71,6 +77,7 @@ def test_transposed_weights_become_convolutions_too() -> None:
     assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99
 
 
+@pytest.mark.heavy
 def test_convolutions_compute_the_products_of_the_matrices() -> None:
     """Both forms are tested on any processor, whichever it runs."""
     pytest.importorskip("openvino")
@@ -87,6 +94,7 @@ def test_convolutions_compute_the_products_of_the_matrices() -> None:
     assert np.corrcoef(expected.ravel(), actual.ravel())[0, 1] > 0.99
 
 
+@pytest.mark.heavy
 def test_attention_in_float_is_nearer_to_the_exact_result():
     """Arm runs this form."""
     pytest.importorskip("openvino")

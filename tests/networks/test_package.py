@@ -24,6 +24,7 @@ from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.safetensors").is_file()]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if find_graph(name)])
 @pytest.mark.usefixtures("unrounded")
 def test_onnx_file_and_checkpoint_match(model: str) -> None:
@@ -41,6 +42,7 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
         assert similarity.result().mean > 0.9999
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("model", [name for name in BUNDLED_MODELS if BundledGraph(name).int8_path])
 def test_int8_masks_match_float32(model: str) -> None:
     openvino = pytest.importorskip("openvino")
@@ -75,16 +77,15 @@ def test_converted_weights_of_others_state_that_they_were_changed(name: str) -> 
     assert "Apache License 2.0. Changed by" in onnx.load(BUNDLED_WEIGHTS / name).doc_string
 
 
-def test_segmenting_imports_no_pytorch(tmp_path: Path) -> None:
+def test_segmenting_imports_no_pytorch(car_clip: Path, tmp_path: Path) -> None:
     """In a new process in which PyTorch cannot be imported."""
     pytest.importorskip("openvino")
     code = (
         "import sys; sys.modules['torch'] = sys.modules['safetensors'] = None;"
         "from isomer.cli.main import main;"
-        "sys.exit(main(['segment', sys.argv[1], '-o', sys.argv[2], '--output', 'masks', '--stride', '24', '-q']))"
+        "sys.exit(main(['segment', sys.argv[1], '-o', sys.argv[2], '--output', 'masks', '--size', '192', '-q']))"
     )
-    clip = Path(__file__).resolve().parents[2] / "examples" / "clip.mp4"
-    process = subprocess.run([sys.executable, "-c", code, clip, tmp_path / "masks"], capture_output=True, text=True)
+    process = subprocess.run([sys.executable, "-c", code, car_clip, tmp_path / "masks"], capture_output=True, text=True)
     assert process.returncode == 0, process.stderr
     assert len(list((tmp_path / "masks").iterdir())) == 3
 

@@ -14,7 +14,7 @@ from isomer.runtime import Runtime
 FRAMES = list(render_boxes(BOXES, 20))
 
 
-@pytest.mark.parametrize("runtime", ["openvino", "onnx"])
+@pytest.mark.parametrize("runtime", ["openvino", pytest.param("onnx", marks=pytest.mark.heavy)])
 def test_the_object_of_one_frame_is_found_in_another(runtime):
     sam = Sam2(Runtime(runtime))
     (first, labels), (last, truth) = FRAMES[0], FRAMES[-1]
@@ -24,6 +24,7 @@ def test_the_object_of_one_frame_is_found_in_another(runtime):
     assert iou(cv2.resize(best_proposal.logits, (WIDTH, HEIGHT)) > 0, truth == 2) > 0.9
 
 
+@pytest.mark.heavy
 def test_objects_in_a_batch_get_the_masks_that_they_get_alone():
     sam = load_sam2()
     (first, labels), (last, _) = FRAMES[0], FRAMES[-1]

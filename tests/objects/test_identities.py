@@ -17,6 +17,7 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.runtime import Runtime
 
 
+@pytest.mark.heavy
 def test_an_object_in_another_light_is_more_alike_than_its_own_colors_shuffled(scene):
     (image, mask), (later, later_mask), describe = scene.render(0), scene.render(2), load_describer(Runtime())
     mask, shuffled = mask > 0, image.copy()
@@ -94,6 +95,7 @@ def red_is_likely(monkeypatch):
     monkeypatch.setattr(ObjectView, "compare", compare)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("tracking", [448, 0])
 def test_keeping_takes_the_guess_and_names_the_shot_without_the_object(color_sam, red_is_likely, shots, tracking):
     segmenter = Segmenter(backend=ColorBackend(), tracking=tracking, detail=0, keep=[1])

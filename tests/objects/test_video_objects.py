@@ -46,6 +46,7 @@ def test_object_that_returns_after_a_long_gap_keeps_its_id() -> None:
     assert assigned_ids([MovingBox(RED, (60, 50), leave_and_return)], 90) == {1: {1}}
 
 
+@pytest.mark.heavy
 def test_different_object_that_comes_later_gets_a_new_id() -> None:
     first = MovingBox(RED, (60, 50), lambda t: leave_and_return(t) if t < 20 else None)
     second = MovingBox(BLUE, (60, 50), lambda t: leave_and_return(t) if t > 20 else None)
@@ -227,6 +228,7 @@ def clip(tmp_path: Path, color_network: None) -> Path:
     return folder
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("key_interval", [1, None])  # with 1, the edges add a part of the green box as it pops up
 def test_every_output_contains_only_the_selected_objects(key_interval: int | None, clip: Path, tmp_path: Path) -> None:
     formats = ["masks", "palette", "probabilities", "cutouts"]
@@ -245,6 +247,7 @@ def test_every_output_contains_only_the_selected_objects(key_interval: int | Non
         np.testing.assert_array_equal(levels >= 128, mask)
 
 
+@pytest.mark.heavy
 def test_tracking_without_a_selection_keeps_the_probability_maps(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

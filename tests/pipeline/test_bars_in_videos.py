@@ -73,6 +73,7 @@ def test_a_crop_is_limited_to_the_picture_unless_it_is_in_a_bar():
     assert all(frame.mask()[180, 40] for frame in Segmenter(**FAST, crop="0,168,160,24")(images))
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("options", [FAST | {"batch": 4}, TRACKED | {"edges": "refined"}])
 def test_bars_may_change(options, color_sam):
     pictures = [LETTERBOX] * 4 + [None] * 4 + [PILLARBOX] * 4
@@ -98,6 +99,7 @@ def test_large_frames_wait_on_disk_with_their_bars(monkeypatch):
     assert_masks([frame.mask() for frame in frames], truths)
 
 
+@pytest.mark.heavy
 def test_a_project_has_the_bars_of_the_first_run_and_an_older_one_has_none(color_network, tmp_path):
     images, _ = draw([LETTERBOX] * 3 + [PILLARBOX] * 3)
     clip, project = write(tmp_path / "clip", images), tmp_path / "clip.isomer.json"
@@ -134,6 +136,7 @@ def test_stored_maps_keep_their_bars_and_serve_any_box(color_network, tmp_path, 
     assert read(tmp_path / "whole")[0, 0, 0].tolist() == [255, 0, 0]
 
 
+@pytest.mark.heavy
 def test_a_stopped_run_goes_on_with_bars_that_its_frames_no_longer_show(color_network, tmp_path, monkeypatch, caplog):
     monkeypatch.delenv("ISOMER_REUSE")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
@@ -156,6 +159,7 @@ def test_a_stopped_run_goes_on_with_bars_that_its_frames_no_longer_show(color_ne
     assert "goes on after the 192 frames" in caplog.text
 
 
+@pytest.mark.heavy
 def test_shards_have_the_bars_and_the_masks_of_the_whole(color_network, tmp_path):
     images, _ = draw([LETTERBOX] * 30 + [PILLARBOX] * 20)
     clip = write(tmp_path / "clip", images)

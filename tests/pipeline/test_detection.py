@@ -137,7 +137,7 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     assert read_gray(next(Path("out").glob("*_masks/*1.png")))[144, 32] == 255
 
 
-@pytest.mark.parametrize("quality", ["fast", "default"])
+@pytest.mark.parametrize("quality", ["fast", pytest.param("default", marks=pytest.mark.heavy)])
 def test_commercial_use_needs_no_detector_and_takes_frames_as_they_come(scene, monkeypatch, quality):
     def fail(*_):
         raise InputError("cannot be downloaded")
@@ -189,6 +189,7 @@ def test_a_project_allows_commercial_use_if_its_weights_do(color_network):
         segment_video("other.isomer.json", commercial=True)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("options", "ids"), [({"commercial": True}, [1, 2, 3, 4]), ({"keep": ["dog"]}, [DOG])])
 def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_network, options, ids):
     frames = Segmenter(**options)([frame.image for frame in FRAMES])
@@ -199,6 +200,7 @@ def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_networ
     assert worst("maps/clip", *ids) > 0.93
 
 
+@pytest.mark.heavy
 def test_fast_runs_the_detector_less(color_network, monkeypatch):
     calls, detect = [], Detector.__call__
     monkeypatch.setattr(Detector, "__call__", lambda *arguments: calls.append(quality) or detect(*arguments))
@@ -249,6 +251,7 @@ def copy_masks(_, tracks, source, target, *__, **___):
         track.logits.setdefault(target, track.logits[source])
 
 
+@pytest.mark.heavy
 def test_a_blank_frame_does_not_end_a_named_thing(color_network):
     frames, truths = zip(*render_boxes([MovingBox(BLUE, (70, 70), lambda n: (40 + n, 60))], 30), strict=True)
     images = [frame.image * np.uint8(frame.index != 27) for frame in frames]

@@ -26,7 +26,6 @@ def write_video(folder, position):
 OPTIONS = {"backend": SlowToSee(), "tracking": 448, "detail": 0, "edges": "map"}
 
 
-@pytest.mark.heavy
 @pytest.mark.parametrize("entry", [0, pytest.param(30, marks=pytest.mark.slow)])
 def test_a_file_has_a_late_object_wherever_it_is_in_view(color_sam, tmp_path, entry):
     truths = write_video(

@@ -69,6 +69,7 @@ def by_shards(clip: Path, **options: Any) -> np.ndarray:
     return read(worker.merge_shards(video, clip.with_name("shards")).outputs[0])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("options", [{}, {"crop": "10,0,300,180"}], ids=["default", "crop"])
 def test_all_ways_give_the_same_maps(options: dict[str, Any], clip: Path) -> None:
     expected = segment(clip, **options)
@@ -90,6 +91,7 @@ def test_all_ways_track_the_same_frames(clip: Path, color_sam: Any) -> None:
         assert color_sam.encoded == encoded
 
 
+@pytest.mark.heavy
 def test_a_bystander_can_be_selected_in_a_project_as_in_its_video(clip: Path) -> None:
     expected = segment(clip, keep=[(275, 155, 0)])
     assert (expected[TRUTH == 2] > 127).mean() > 0.7

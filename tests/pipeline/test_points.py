@@ -76,6 +76,7 @@ def test_a_correction_has_the_quality_of_its_project(color_sam):
     assert {call.args[1] for call in encode.call_args_list} - {224} == {672}
 
 
+@pytest.mark.heavy
 def test_frames_in_memory_and_a_dataset_take_a_point():
     frames = isomer.Segmenter(backend=ColorBackend(), detail=0)(IMAGES, at=(160, 120, 0))
     assert worst([frame.mask() for frame in frames], DOG) > 0.9
@@ -107,6 +108,7 @@ def test_the_thing_at_a_point_is_found_on_both_sides_of_a_gap_and_of_a_blank_fra
     assert not any(masks[n].any() for n in (5, 13))
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("keep", "at", "start", "arrival", "seconds"),
     [(["0.7,0.6@0"], None, 0, 0, 3), ([], "0.7,0.6@4", 0, 0, 5), (["0.7,0.6@2"], None, 2, 0, 3), ([2], None, 0, 9, 8)],
@@ -128,6 +130,7 @@ LATE_DOG = [
 ]
 
 
+@pytest.mark.heavy
 def test_a_click_says_how_many_frames_it_empties():
     late_owner = MovingBox(RED, (44, 52), lambda n: (70, 30) if n > 2 else None)
     images = [frame.image for frame, _ in render_boxes([MovingBox(BLUE, (40, 50), lambda n: (230, 60)), late_owner], 8)]

@@ -73,6 +73,7 @@ def test_a_second_run_has_the_same_edges_without_computing_them(options, monkeyp
     assert run(**options) == first
 
 
+@pytest.mark.heavy
 def test_other_objects_or_another_kind_get_edges_of_their_own():
     for options in {"keep": [1]}, {"keep": [2]}, {"keep": [2], "edges": "map"}, {"keep": [2], "edges": "matte"}:
         options = {"edges": "refined", "end": 2, "formats": ["mattes"]} | options
@@ -117,6 +118,7 @@ def test_a_list_of_objects_serves_the_choice_of_one(loads):
     assert len(loads) == 1
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "options", [{"stride": 2}, {"start": 1}, {"end": 3}, {"crop": "0,0,200,192"}, {"smoothing": 0}, {"objects": True}]
 )
@@ -135,6 +137,7 @@ def test_a_changed_frame_counts_although_it_has_its_old_size_and_time(loads):
     assert run() == run(reuse=False) != before
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ["package/stream/loop.py", "package/weights/sam2.onnx", "own.xml", "own.bin"])
 def test_changed_code_or_weights_count(name, loads, monkeypatch, tmp_path):
     monkeypatch.setattr(reuse, "_PACKAGE", tmp_path / "package")
@@ -148,6 +151,7 @@ def test_changed_code_or_weights_count(name, loads, monkeypatch, tmp_path):
         assert len(loads) == count
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("how", ["Python's default", "variable"])
 def test_nothing_is_read_or_left_without_reuse(how, store, loads, monkeypatch, tmp_path):
     (temporary := tmp_path / "temporary").mkdir()
@@ -173,6 +177,7 @@ def test_the_store_is_private_and_has_only_maps(store):
         assert {Path(name).parts[0] for name in files.namelist()} == {"maps", "hair", "frames.jsonl", "beginnings.json"}
 
 
+@pytest.mark.heavy
 def test_damage_never_changes_the_masks(store, loads):
     expected, rng = run(tracking=0), np.random.default_rng(0)
     [file] = store.glob("*/*")
@@ -186,6 +191,7 @@ def test_damage_never_changes_the_masks(store, loads):
     assert len(loads) == count + 1
 
 
+@pytest.mark.heavy
 def test_a_run_works_without_a_cache_or_with_a_full_one(store, monkeypatch, caplog):
     expected = run(reuse=False)
     store.parent.mkdir(parents=True, exist_ok=True)
@@ -231,6 +237,7 @@ def test_warnings_about_the_maps_come_again(color_sam, monkeypatch):
         monkeypatch.setattr(color_sam, "encode", None)
 
 
+@pytest.mark.heavy
 def test_the_temporary_maps_of_a_killed_run_are_removed_by_the_next(monkeypatch, tmp_path):
     (temporary := tmp_path / "temporary").mkdir()
     monkeypatch.setattr(tempfile, "tempdir", str(temporary))

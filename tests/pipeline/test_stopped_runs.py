@@ -74,6 +74,7 @@ def read_maps(folder):
     return [file.read_bytes() for file in sorted(Path(folder).iterdir())]
 
 
+@pytest.mark.heavy
 def test_runs_that_are_killed_at_random_moments_go_on_to_the_same_masks(caplog, tmp_path):
     with caplog.at_level(logging.INFO, "isomer"):
         assert main([*COMMAND, "-o", "expected", "--no-reuse"]) == 0
@@ -109,6 +110,7 @@ def segment(options, stop=None, point=None):
     return Path("results.zip").read_bytes()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "options",
     [{"tracking": 448}, {"tracking": 0, "size": 64}, pytest.param({"quality": "best"}, marks=pytest.mark.slow)],

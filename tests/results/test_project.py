@@ -114,6 +114,7 @@ def test_a_zip_of_another_length_is_refused(project: Path, capsys: pytest.Captur
         assert error.count("\n") == 1
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("format_name", "name"),
     [("palette", "given"), ("coco", "given.json"), ("youtube-vis", "given.json"), ("cvat", "given.xml")],

@@ -56,11 +56,13 @@ def test_a_painted_mask_holds_in_all_frames_and_other_objects_keep_their_ids(pro
     assert_shows(read_maps(project, keep=[2]), 3)
 
 
+@pytest.mark.heavy
 def test_a_clicked_part_is_added_and_a_clicked_object_removed(project):
     correct(project, "--add", "0.2,0.36@0", "--remove", "0.81,0.42@0", "--redraw", "0")
     assert_shows(read_maps(project), 1, 2)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("arguments", [[], ["--object", "2"]])
 def test_a_new_object_is_followed_in_both_directions_and_its_twin_is_not(tmp_path, arguments):
     twins = [MovingBox((245, 245, 245), (40, 40), lambda n, y=y: (200 + 6 * n, y)) for y in (20, 120)]

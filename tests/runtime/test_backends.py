@@ -160,6 +160,7 @@ def test_cached_network_needs_no_pytorch(weights: Path) -> None:
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
+@pytest.mark.heavy
 def test_segmenters_match_in_both_backends(weights: Path, images: list[Image]) -> None:
     pytest.importorskip("openvino")
     # Random weights leave many pixels near the threshold, which bfloat16 on a processor with AMX would flip.
@@ -169,6 +170,7 @@ def test_segmenters_match_in_both_backends(weights: Path, images: list[Image]) -
     assert region_similarity(*maps) >= 0.995
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("unrounded")
 def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: list[Image]) -> None:
     """The segmenter has started frames whose results are never read."""
@@ -194,6 +196,7 @@ def exported_file(network: Isomer, tmp_path_factory: pytest.TempPathFactory) -> 
     return path
 
 
+@pytest.mark.heavy
 def test_exported_file_works_as_a_model(exported_file: Path, network: Isomer, inputs: tuple[Image, Image]) -> None:
     expected = create_backend(network, "openvino")(*inputs)
     for model, name in ((exported_file, "auto"), (str(exported_file), "openvino")):

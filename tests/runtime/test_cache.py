@@ -33,6 +33,7 @@ def overwrite_weights(folder: Path) -> None:
     file.write_bytes(data)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("damage", [truncate_files, delete_files], ids=["truncated", "emptied"])
 @pytest.mark.parametrize("backend", ["openvino", pytest.param("onnx", marks=pytest.mark.slow)])
 def test_damaged_network_is_created_again(
@@ -56,6 +57,7 @@ def test_damaged_network_is_created_again(
     assert messages == [f"{folder}: damaged; created again"]
 
 
+@pytest.mark.heavy
 def test_damaged_compiled_network_is_compiled_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("openvino")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))

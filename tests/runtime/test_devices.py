@@ -73,6 +73,7 @@ def test_a_missing_device_is_refused() -> None:
         create_backend("isomer_mobilenet_v2", device="npu:7")
 
 
+@pytest.mark.heavy
 def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monkeypatch: Patch) -> None:
     """The stand-in for CUDA is the processor."""
     pytest.importorskip("onnxruntime")
@@ -269,6 +270,7 @@ def test_after_a_failed_self_test_the_processor_takes_its_usual_precision() -> N
     assert run_on_device("a", "cuda", constant(5), constant(2), constant(1))({})[0][0] == 2
 
 
+@pytest.mark.heavy
 def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
     """A GPU runs the graph in this way, and the self-test compares it with OpenVINO."""
     pytest.importorskip("onnxruntime")
@@ -317,6 +319,7 @@ def test_the_norm_of_a_graph_does_not_overflow_in_float16() -> None:
         torch.testing.assert_close(graph(values.half()).float(), expected, atol=0.01, rtol=0)
 
 
+@pytest.mark.heavy
 @pytest.mark.filterwarnings("ignore:Duplicate provider")
 @pytest.mark.parametrize("device", ["coreml", "directml"])
 def test_coreml_and_directml_get_fixed_shapes(device: str, monkeypatch: Patch, tmp_path: Path) -> None:

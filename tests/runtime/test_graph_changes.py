@@ -11,6 +11,7 @@ from isomer.runtime.onnx_file import remove_rounding
 from isomer.runtime.ways import list_graphs
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("graph", [graph for graph in list_graphs() if graph.int8_path == graph.path], ids=str)
 def test_no_rounding_is_left_when_onnx_runtime_divides_a_graph(graph, tmp_path, capfd):
     """It assigns the nodes to devices after its basic optimizations."""

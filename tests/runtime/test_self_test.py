@@ -168,6 +168,7 @@ def test_the_probe_of_the_decoder_shows_lost_kinds_of_points():
     assert compare_samples("sam2_decoder", take_samples(run(probe))) > self_test.TOLERANCES["float32"]
 
 
+@pytest.mark.heavy
 def test_each_precision_has_its_own_compiled_network(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     graph, probe = BundledGraph("sam2", "memory_attention"), create_probe("sam2_memory_attention")

@@ -35,13 +35,14 @@ def test_telemetry_is_off_before_onnx_runtime_starts(tmp_path: Path) -> None:
     ("package", "code"),
     [
         ("openvino", "from isomer.runtime import create_backend; create_backend('isomer_mobilenet_v2', 'openvino')"),
-        (
+        pytest.param(
             "nncf",
             "import numpy as np; from isomer.runtime.openvino_core import ov; import openvino.opset13 as ops\n"
             "from isomer.runtime.quantization import quantize\n"
             "x = ops.parameter([1, 4], np.float32, name='x')\n"
             "model = ov.Model(ops.matmul(x, np.eye(4, dtype=np.float32), False, False), [x])\n"
             "quantize(model, [{'x': np.ones((1, 4), np.float32)}], [])",
+            marks=pytest.mark.heavy,
         ),
     ],
     ids=["openvino", "nncf"],

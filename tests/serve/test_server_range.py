@@ -53,6 +53,7 @@ def test_uploaded_frames_get_the_requested_frame_rate(client: TestClient) -> Non
     assert (job["state"], job["fps"]) == ("done", pytest.approx(30000 / 1001))
 
 
+@pytest.mark.heavy
 def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     clip = encode(tmp_path / "large.mp4", size=(192, 128))
     client = start()

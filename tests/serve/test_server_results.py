@@ -335,7 +335,8 @@ def test_a_transparent_composite_video_is_refused_with_the_reason(client: TestCl
     ("source", "layers"),
     [
         ("project", {"title": "Größe\n50% & more", "title_color": "red", "title_place": "top"}),
-        ("clip", {"title": "PASTA NIGHT"}),  # for a video, the command holds frames back until it has placed the title
+        # For a video, the command holds frames back until it has placed the title.
+        pytest.param("clip", {"title": "PASTA NIGHT"}, marks=pytest.mark.heavy),
         ("project", {"background": "blue", "object_size": 60, "object_place": "0.3,0.6"}),
         ("project", {"background": "blue", "sticker_side": 128, "outline": "5"}),
     ],

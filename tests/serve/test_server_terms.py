@@ -56,6 +56,7 @@ def test_a_commercial_server_takes_over_the_jobs_of_the_default(clip: Path, tmp_
         assert client.get(f"/v1/jobs/{job['id']}/results/masks").status_code == 200
 
 
+@pytest.mark.heavy
 def test_a_commercial_server_runs_no_other_weights_for_earlier_jobs(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start_with(RESTRICTED, tmp_path / "jobs", stand_ins.held).__enter__()
     stand_ins.release(tmp_path / "jobs")

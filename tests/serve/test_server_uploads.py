@@ -139,6 +139,7 @@ def test_a_header_that_lies_about_the_size_is_refused(start: Start, tmp_path: Pa
     assert (response.status_code, "pixels" in response.text) == (422, True)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("size", [(128, 64), (1920, 1088)])
 def test_frames_that_grow_midway_are_refused(start: Start, tmp_path: Path, size: tuple[int, int]) -> None:
     parts = [encode(tmp_path / "small.ts"), encode(tmp_path / "large.ts", size=size)]

@@ -107,6 +107,7 @@ def test_frames_must_have_one_size_and_be_at_least_two(segmenter: Segmenter, ima
         list(segmenter(iter([])))
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("buffers", [1, 3])
 @pytest.mark.parametrize("in_frames", [False, True])
 def test_caller_can_reuse_its_image_buffers(
@@ -163,6 +164,7 @@ class SingleThreadFlow:
             self._busy.release()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("flow", ["dis", SingleThreadFlow()])
 def test_streams_in_several_threads_give_the_same_maps_as_one(
     flow: object, network: Isomer, images: list[RGBImage], reference: list[NDArray[np.float32]]
@@ -183,6 +185,7 @@ def test_streams_in_several_threads_give_the_same_maps_as_one(
         np.testing.assert_allclose(maps, reference, atol=1e-5)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("ahead", [0, 2])
 def test_two_streams_in_turn_do_not_mix(ahead: int, network: Isomer, images: list[RGBImage]) -> None:
     segmenter = Segmenter(network, size=64, device="cpu", ahead=ahead)

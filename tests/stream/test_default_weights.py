@@ -15,6 +15,7 @@ from isomer.synthetic.clip import SceneSource
 from isomer.weights import BUNDLED_WEIGHTS
 
 
+@pytest.mark.heavy
 def test_default_weights_find_a_drawn_moving_object() -> None:
     pytest.importorskip("torch", reason="needs PyTorch")
     frames = SceneSource(draw_scene(np.random.default_rng(0), (428, 240)), 6)

@@ -94,6 +94,7 @@ def test_neighbors_share_a_close_up_and_a_crowd_gets_three(columns, count):
     assert len(list(find_close_ups(draw_figures(*columns)[1]))) == count
 
 
+@pytest.mark.heavy
 def test_masks_of_a_video_become_more_exact():
     scene = draw_scene(np.random.default_rng(0), (428, 240))
     images, masks = zip(*map(scene.render, range(4)), strict=True)

@@ -56,7 +56,7 @@ def test_short_tasks_share_a_network_and_videos_do_not(monkeypatch: pytest.Monke
     assert loaded == ["edges"]
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", [KINDS[0], *(pytest.param(kind, marks=pytest.mark.heavy) for kind in KINDS[1:])])
 def test_alpha_is_nearer_to_the_truth_than_the_map(kind: str) -> None:
     errors = {"map": 0, "refined": 0, "matte": 0}
     for seed in range(6):  # single scenes vary by a third
@@ -89,6 +89,7 @@ def test_an_outline_that_a_user_drew_stays_unless_a_matte_is_requested() -> None
     assert np.abs(refine(image, drawn, "matte").alpha - disc).sum() < 0.8 * np.abs(drawn / 255 - disc).sum()
 
 
+@pytest.mark.heavy
 def test_the_tracker_s_outline_is_softer_where_the_network_is_told_of_hair() -> None:
     soft = {0: 0, 255: 0}
     for seed, hair in product(range(3), soft):

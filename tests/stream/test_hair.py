@@ -37,6 +37,7 @@ def test_the_map_of_hair_moves_with_its_object_and_is_unknown_far_away(color_sam
             assert maps.hair[int(90 * scale), int(170 * scale)] == pytest.approx(UNKNOWN_HAIR, abs=1)
 
 
+@pytest.mark.heavy
 def test_stored_results_give_the_edges_of_a_stream(color_sam, frames, tmp_path):
     stream, options = create_stream(), VideoOptions()
     with create_results(frames, options, stream=stream) as results:

@@ -62,6 +62,7 @@ def test_at_rest_the_slow_networks_run_only_at_anchors(runs: dict[str, int]) -> 
     assert runs["detail"] == 6  # the key frames
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("key_interval", "expected"), [(1, 25), (6, 5), (12, 3), (24, 2)])
 @pytest.mark.usefixtures("runs")
 def test_the_main_network_runs_at_least_as_often_as_requested(key_interval: int, expected: int) -> None:

@@ -25,6 +25,7 @@ def enlarge(image, index):
     return np.roll(cv2.resize(image, (2800, 1570)), index, 1)
 
 
+@pytest.mark.heavy
 def test_large_frames_come_back_unchanged_and_few_stay_in_memory():
     segmenter = Segmenter(quality="fast", edges="map")
     tracemalloc.start()

@@ -57,6 +57,7 @@ def test_maps_equal_the_output_of_the_network(network: Isomer, images: list[Imag
         np.testing.assert_allclose(actual, expected.numpy(), atol=1e-3)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("batch", "ahead"), [(1, 0), (5, 2), (5, 0), (32, 1)])
 @pytest.mark.usefixtures("unrounded")
 def test_batch_size_and_prefetching_do_not_change_the_maps(
@@ -96,6 +97,7 @@ def test_the_same_input_gives_the_same_bytes(network: Isomer, images: list[Image
     assert first == second
 
 
+@pytest.mark.heavy
 def test_memory_does_not_grow_with_the_length(network: Isomer, images: list[Image]) -> None:
     image_refs: list[weakref.ref[Image]] = []
     alive_counts = []

@@ -77,6 +77,7 @@ def interrupt(folder: Path, kill: str, name: str) -> None:
         assert parent.communicate() == ("", None)
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(not hasattr(os, "killpg"), reason="no process groups here")
 def test_workers_remove_partial_files_after_a_signal(tmp_path: Path) -> None:
     (tmp_path / "script.py").write_text(TRANSACTION_SCRIPT)

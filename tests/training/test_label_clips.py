@@ -62,6 +62,7 @@ def test_any_thing_at_a_person_may_belong_to_them_but_furniture_does_not() -> No
     assert select("person", [*scene, detect("cup", 85, 80, 95, 90)]) == ["person", "laptop"]
 
 
+@pytest.mark.heavy
 def test_a_car_is_salient_and_the_land_around_it_is_not(scene) -> None:
     image, mask = scene.render(0)
     salience = resize_map(measure_salience(Dinov2(), image), *mask.shape)

@@ -46,6 +46,7 @@ def read_weights(output: Path) -> bytes:
     return (output / "last.safetensors").read_bytes()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("encoder", ["mobilenet_v2", "efficientnet_lite0", "mit_b0", "swin_tiny"])
 def test_all_weights_have_gradients(config_file: Path, encoder: str) -> None:
     torch.manual_seed(0)

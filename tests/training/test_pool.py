@@ -92,6 +92,7 @@ def test_late_samples_use_only_recent_frames(config_file: Path, monkeypatch: pyt
     assert 1 < len({samples[index].frame.tobytes() for index in range(80_000, 80_024)}) <= 2 + 3 + 24 // 8
 
 
+@pytest.mark.heavy
 def test_features_are_cached_and_a_damaged_file_is_replaced(
     config_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
