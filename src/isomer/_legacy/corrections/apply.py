@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import groupby
 from operator import itemgetter
 
-from isomer._legacy.corrections.edited_maps import EditedMaps, next_id
+from isomer._legacy.corrections.edited_maps import EditedMaps, LocatedCorrections, next_id
 from isomer._legacy.corrections.fading_corrections import apply_fading_corrections
 from isomer._legacy.corrections.redrawn_shots import ShotRedrawer
 from isomer._legacy.corrections.shot_corrections import ShotCorrector
@@ -44,8 +44,8 @@ def apply_corrections(
     edited = EditedMaps(maps)
     located = [(positions[c.frame], c) for c in corrections[done:] if c.frame in positions and c.changes_frame]
     for holds, run in groupby(located, lambda item: item[1].holds):
-        correct, labels = _correct_shots if holds else apply_fading_corrections, EditedMaps(objects.labels)
-        objects = _update(objects, correct(reader, edited, labels, objects, list(run), threshold), labels)
+        correct = _correct_shots if holds else apply_fading_corrections
+        objects = _update(objects, *correct(reader, edited, objects, list(run), threshold))
     last = corrections[-1]
     if last.redraw and last.frame in positions:
         labels = EditedMaps(objects.labels)
@@ -60,14 +60,10 @@ def apply_corrections(
 
 
 def _correct_shots(
-    reader: ShotReader,
-    maps: EditedMaps,
-    labels: EditedMaps,
-    objects: VideoObjects,
-    corrections: Sequence[tuple[int, Correction]],
-    threshold: float,
-) -> Iterable[TrackedObject]:
-    """Change maps and labels in whole shots by corrections, given with their positions, and return all objects."""
+    reader: ShotReader, maps: EditedMaps, objects: VideoObjects, corrections: LocatedCorrections, threshold: float
+) -> tuple[Iterable[TrackedObject], EditedMaps]:
+    """Change maps in whole shots by corrections, and return all objects and their new labels."""
+    labels = EditedMaps(objects.labels)
     by_id, corrected = {obj.id: obj for obj in objects.objects}, {position for position, _ in corrections}
     shots = reader.read(objects.frame_times, corrected)
     shot_indices = {frame.position: index for index, frames in enumerate(shots) for frame in frames}
@@ -87,7 +83,7 @@ def _correct_shots(
             correctors[index].follow_added_objects(position)
         if not remaining[index]:
             correctors.pop(index).write(maps, labels)
-    return by_id.values()
+    return by_id.values(), labels
 
 
 def _update(before: VideoObjects, objects: Iterable[TrackedObject], labels: EditedMaps) -> VideoObjects:

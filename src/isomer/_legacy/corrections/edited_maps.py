@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media.images.files import decode_gray, encode_image
+from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import MapSequence
+
+LocatedCorrections = Sequence[tuple[int, Correction]]
+"""Corrections, each after the position of its frame."""
 
 
 class EditedMaps(MapSequence):

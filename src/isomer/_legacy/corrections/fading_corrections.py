@@ -8,7 +8,7 @@ where the flow is unreliable.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 import cv2
@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer._legacy.corrections.click_regions import find_cells
-from isomer._legacy.corrections.edited_maps import EditedMaps, next_id
+from isomer._legacy.corrections.edited_maps import EditedMaps, LocatedCorrections, next_id
 from isomer._legacy.corrections.matching import FrameMatcher
 from isomer._legacy.corrections.shot_corrections import draw_box, most_frequent_id
 from isomer._legacy.corrections.shot_frames import ShotReader, find_affected_frames
@@ -54,15 +54,10 @@ class _Scene:
 
 
 def apply_fading_corrections(
-    reader: ShotReader,
-    maps: EditedMaps,
-    labels: EditedMaps,
-    objects: VideoObjects,
-    corrections: Sequence[tuple[int, Correction]],
-    threshold: float,
-) -> Iterable[TrackedObject]:
-    """Change maps and labels by corrections, given with the positions of their frames, and return all objects."""
-    times = objects.frame_times
+    reader: ShotReader, maps: EditedMaps, objects: VideoObjects, corrections: LocatedCorrections, threshold: float
+) -> tuple[Iterable[TrackedObject], EditedMaps]:
+    """Change maps by corrections, and return all objects and their new labels."""
+    times, labels = objects.frame_times, EditedMaps(objects.labels)
     affected = find_affected_frames((position for position, _ in corrections), len(times), _REACH)
     scenes = _read_scenes(reader.read_frames(affected), {times[position].index: position for position in affected})
     by_id = {obj.id: obj for obj in objects.objects}
@@ -80,7 +75,7 @@ def apply_fading_corrections(
             new_mask, new_weight = (resize_map(plane, *labels[other].shape) for plane in change)
             new_labels = np.where(new_mask > 0.5, object_id, 0)
             labels[other] = np.where(new_weight > 0.5, new_labels, labels[other]).astype(np.uint8)
-    return by_id.values()
+    return by_id.values(), labels
 
 
 def _read_scenes(frames: Iterable[Frame], positions: Mapping[int, int]) -> dict[int, _Scene]:
