@@ -121,6 +121,13 @@ def test_shared_options_stand_once() -> None:
             assert len(re.findall(rf"^\| `(?:-\w, )?{flag}[ `,]", shared, flags=re.MULTILINE)) == 1, flag
 
 
+def test_the_page_expects_the_relative_times_of_the_readme() -> None:
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    rows = re.findall(r"^\| (?:`--quality )?(fast|default|best)\b.* \| ([\d.]+) \| [\d.]+ GB \|$", readme, re.MULTILINE)
+    times = ", ".join(f"{quality}: {time}" for quality, time in rows)
+    assert f"RELATIVE_TIME = {{ {times} }}" in (ROOT / "src/isomer/serve/page/expected-time.js").read_text("utf-8")
+
+
 def test_all_output_formats_are_documented() -> None:
     page = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
     formats = page.split("\n## What is written\n")[1].split("\n## ")[0]

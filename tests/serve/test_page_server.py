@@ -39,8 +39,18 @@ def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", list(two_squares(10)) * 6))
         until_segmented(browser, 52)
+        script = """
+            const send = fetch;
+            window.fetch = async (path, options) => {  // so short a job may have no time left
+              const response = await send(path, options);
+              if (!/^v1.jobs.[^/]+$/.test(path)) return response;
+              return Response.json({ ...(await response.json()), seconds_left: 8 });
+            };"""
+        browser.execute_script(script)
+        until(browser, "document.getElementById('segmented-step').textContent.endsWith('left')")
         server.stop()
         until(browser, "document.getElementById('connection').textContent.includes('does not answer')")
+        assert browser.find_element("id", "segmented-step").text.endswith("of 60")
         stand_ins.release(tmp_path / "jobs")
         server.start()
         until_state(browser)

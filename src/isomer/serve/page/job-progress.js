@@ -37,8 +37,10 @@ export function showUpload(file) {
 
 /** Poll a job until it is done, or until `onJob(job)` returns true, and return it. */
 export async function followJob(id, signal, onJob) {
+  let job;
+  const forgetTimeLeft = () => job && onJob({ ...job, seconds_left: null });
   for (;;) {
-    const job = await read(`v1/jobs/${id}`, "json", signal);
+    job = await read(`v1/jobs/${id}`, "json", signal, forgetTimeLeft);
     if (job.error) throw new RefusedError(422, job.error);
     if (job.state === "done" || onJob(job)) return job;
     await sleep(POLL_MS, signal);

@@ -109,7 +109,10 @@ export class OpenJob {
   }
 
   #read(path, type = "json") {
-    return read(`${this.address}/${path}`, type, this.signal);
+    return read(`${this.address}/${path}`, type, this.signal, () => {
+      this.timeLeft = "";
+      this.onState();
+    });
   }
 
   #describeChoice() {

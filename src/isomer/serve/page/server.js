@@ -42,8 +42,8 @@ export async function request(path, options = {}) {
   }
 }
 
-/** Read the body of a GET request, as "json" or "blob"; while the server does not answer, try again. */
-export async function read(path, type, signal) {
+/** Read the body of a GET request, as "json" or "blob"; while the server does not answer, call `onNoAnswer` and try again. */
+export async function read(path, type, signal, onNoAnswer) {
   for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
     try {
       const response = await request(path, { signal });
@@ -54,6 +54,7 @@ export async function read(path, type, signal) {
       if (!(error instanceof ConnectionError)) throw error;
     }
     showConnection(false);
+    onNoAnswer?.();
     await sleep(pause, signal);
   }
 }
