@@ -42,6 +42,15 @@ def test_gray_clothes_before_a_dull_screen_get_no_holes():
     assert key(image, values).values[shirt].min() == 255
 
 
+@pytest.mark.parametrize(("color", "lit"), [(BLUE, (20, 60, 130)), (GREEN, (20, 100, 40))])
+def test_an_object_in_the_light_of_its_background_gets_no_holes(color, lit):
+    """Such as a ship on the sea, or a fish in it."""
+    image, values = draw(color)
+    stripe = np.s_[50:70, 130:190]
+    image[BODY], image[stripe] = lit, color
+    assert key(image, values).values[stripe].min() == 255
+
+
 @pytest.mark.parametrize("background", ["wall", "lawn"])
 def test_a_white_wall_and_a_lawn_are_no_screens(background):
     lawn = np.random.default_rng(0).uniform(0.5, 1.3, (180, 320, 1)) * GREEN

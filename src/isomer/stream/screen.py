@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from isomer.masks import Mask, find_window, touched_regions
 from isomer.media.images.decoded import Image
 from isomer.media.images.resize import downscale
+from isomer.media.screen import SCREEN_TINT, Screen, find_screen, measure_tint
 from isomer.objects.geometry import coverage
 from isomer.stream.frame_maps import FrameMaps
 
@@ -19,10 +20,12 @@ _Values = NDArray[np.float32]
 
 _COARSE = 32, 32  # cells in which the screen is sought, and its uneven light is measured
 _SAMPLED = 128, 128  # pixels of which these are the means; reading all would cost every video time
-_MIN_TINT = 40  # levels by which green or blue exceeds the other two channels in a screen
 _SAME, _OTHER = 20, 55  # difference from the screen up to which a pixel shows it, and from which on it shows something
 _UNEVEN, _EVEN = 0.8, 0.9  # fraction of the background that shows it; between them the key fades in, and cannot pop
-_OBJECT, _SHADOW = 0.3, 0.7  # tint of a pixel, as a fraction of the screen's, below which it is a thing, and above not
+_OBJECT = 0.3  # tint of a pixel, as a fraction of the screen's, below which it is a thing
+# Fraction of the objects that has the screen's tint; between them the gaps fade out. Sky and water also light what is
+# before them, and its parts of their very color are no gaps.
+_NEUTRAL, _TINTED = 0.25, 0.4
 _DARKEST = 0.4  # brightness of a shadow on the screen, as a fraction; what is darker is a thing
 _MAX_PART = 0.15  # area of a missed part, as a fraction of that of the objects; a larger one is a thing of its own
 _REACH = 0.12  # distance from the objects at which such a part may end, as a fraction of the longer side
@@ -34,29 +37,25 @@ def key_screen(maps: FrameMaps) -> FrameMaps:
     """Return the maps of a frame without the screen's color, and with the parts that touch their objects."""
     coarse = downscale(maps.frame.decoded.sample(_SAMPLED), _COARSE).astype(np.float32)
     is_behind = cv2.dilate(downscale(maps.values, _COARSE), _AROUND) < 32
-    if is_behind.all() or np.count_nonzero(is_behind) < 0.1 * is_behind.size:
-        return maps
-    typical = np.median(coarse[is_behind], 0)
-    channel = 1 + int(typical[2] > typical[1])
-    is_screen = is_behind & (_measure_tint(coarse, channel) > _SHADOW * _measure_tint(typical, channel))
-    if _measure_tint(typical, channel) < _MIN_TINT or is_screen[is_behind].mean() < _UNEVEN:
+    if is_behind.all() or not (screen := find_screen(coarse, is_behind)):
         return maps
 
-    size, is_known = maps.values.shape[::-1], maps.values > 127
+    size, is_known, channel = maps.values.shape[::-1], maps.values > 127, screen.channel
     window = find_window(is_known, round(_REACH * max(size)))
     colors = np.ascontiguousarray(maps.frame.decoded.resize(size)[window])
-    screen = cv2.resize(_spread(coarse, is_screen, typical), size)[window]
-    red, green, blue = cv2.split(cv2.absdiff(colors, cv2.convertScaleAbs(screen)))
+    behind = cv2.resize(_spread(coarse, screen), size)[window]
+    red, green, blue = cv2.split(cv2.absdiff(colors, cv2.convertScaleAbs(behind)))
     difference = np.asarray(cv2.max(cv2.max(red, green), blue), np.float32)
     share = coverage(difference < _SAME, ~is_known[window])
-    if not (strength := float(_ramp(share, _UNEVEN, _EVEN))):
+    if not (strength := screen.strength * float(_ramp(share, _UNEVEN, _EVEN))):
         return maps
 
-    light = np.clip(colors[..., channel] / (screen[..., channel] + 1), _DARKEST, 1)
-    tint = _measure_tint(colors.astype(np.float32), channel) / (light * _measure_tint(screen, channel) + 1)
-    shown, tinted = _ramp(difference, _SAME, _OTHER), _ramp(tint, _OBJECT, _SHADOW)
+    light = np.clip(colors[..., channel] / (behind[..., channel] + 1), _DARKEST, 1)
+    tint = measure_tint(colors.astype(np.float32), channel) / (light * measure_tint(behind, channel) + 1)
+    shown, tinted = _ramp(difference, _SAME, _OTHER), _ramp(tint, _OBJECT, SCREEN_TINT)
     opacity = np.minimum(shown, 1 - tinted)
     gap = (1 - shown) * tinted  # gray is near a dull screen too, but lacks its tint
+    gap *= 1 - _ramp(coverage(tinted > 0.5, is_known[window] & (shown > 0)), _NEUTRAL, _TINTED)
     missed = _find_missed_parts(opacity > 0.5, is_known[window], maps.main_values[window] > 127)
     added, limit = np.zeros_like(maps.values), np.full_like(maps.values, 255)
     added[window], limit[window] = map(_to_soft_levels, (strength * opacity * missed, 1 - strength * gap))
@@ -64,16 +63,11 @@ def key_screen(maps: FrameMaps) -> FrameMaps:
     return maps._replace(values=np.minimum(maps.values, limit), main_values=np.minimum(maps.main_values, limit))
 
 
-def _measure_tint(colors: cv2.typing.MatLike, channel: int) -> _Values:
-    """Return by how much green or blue exceeds the other two channels."""
-    return np.asarray(colors[..., channel] - np.maximum(colors[..., 0], colors[..., 3 - channel]), np.float32)
-
-
-def _spread(colors: _Values, is_screen: Mask, typical: _Values) -> _Values:
+def _spread(colors: _Values, screen: Screen) -> _Values:
     """Return the screen's color in each cell, also behind the objects."""
-    weighted = np.dstack([colors, np.ones_like(colors[..., 0])]) * is_screen[..., None]
+    weighted = np.dstack([colors, np.ones_like(colors[..., 0])]) * screen.is_shown[..., None]
     near, far = (cv2.GaussianBlur(weighted, (0, 0), reach) for reach in (1, 4))
-    total = near + 0.03 * far + 1e-5 * np.append(typical, 1)
+    total = near + 0.03 * far + 1e-5 * np.append(screen.color, 1)
     return np.asarray(total[..., :3] / total[..., 3:], np.float32)
 
 

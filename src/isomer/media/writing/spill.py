@@ -16,14 +16,11 @@ from numpy.typing import NDArray
 
 from isomer.masks import find_window
 from isomer.media.images.yuv import Coding, halve, to_yuv_matrix
+from isomer.media.screen import find_screen
 
 _Values = NDArray[np.float32]
 
 _SAMPLES = 32  # rows and columns of the pixels in which the screen is sought
-# Levels by which a screen's green or blue exceeds the other channels. Between them the removal fades in, against pops.
-_DULL, _STRONG = 30, 45
-_UNEVEN, _EVEN = 0.7, 0.85  # the same for the fraction of the background that has the screen's chroma
-_SAME = 0.35  # difference from that chroma up to which a pixel has it, as a fraction of it
 _RIM = 0.012  # width of the rim, as a fraction of the square root of the frame's area
 _TO_CHROMA = to_yuv_matrix(Coding())[1:3, :3].astype(np.float32)
 _FROM_CHROMA = np.linalg.inv(to_yuv_matrix(Coding()))[:3, 1:3].astype(np.float32)
@@ -35,34 +32,22 @@ def remove_spill(image: Sequence[NDArray[Any]], alpha: NDArray[np.uint8]) -> Seq
     A pixel of the rim keeps its brightness. Of the screen's color it keeps what shows through it, and what the object
     has further inside.
     """
-    screen, strength = _find_screen(image, alpha)
-    if not strength:
+    opacity, *samples = (cv2.resize(x, (_SAMPLES,) * 2, interpolation=cv2.INTER_NEAREST) for x in (alpha, *image))
+    screen = find_screen(_read_chroma(samples) @ _FROM_CHROMA.T, opacity == 0)  # a tint does not depend on luma
+    if screen is None:
         return image
-    result = [plane.copy() for plane in image]
+    result, chroma = [plane.copy() for plane in image], np.asarray(_TO_CHROMA @ screen.color, np.float32)
     if len(image) == 1:
-        colored, steps = result, [_FROM_CHROMA @ screen * _count_levels(image[0])]
+        colored, steps = result, [_FROM_CHROMA @ chroma * _count_levels(image[0])]
     else:
-        colored, steps, alpha = result[1:], list(screen), halve(alpha)
+        colored, steps, alpha = result[1:], list(chroma), halve(alpha)
     rim = max(round(_RIM * math.sqrt(alpha.size)), 1)
     window = find_window(alpha > 0, rim)
-    tint = _read_chroma([plane[window] for plane in result]) @ (screen / (screen @ screen))
-    excess = strength * _measure_excess(tint, alpha[window], rim)
+    tint = _read_chroma([plane[window] for plane in result]) @ (chroma / (chroma @ chroma))
+    excess = screen.strength * _measure_excess(tint, alpha[window], rim)
     for plane, step in zip(colored, steps, strict=True):
         plane[window] = (plane[window] - np.multiply.outer(excess, step) + 0.5).clip(0, np.iinfo(plane.dtype).max)
     return result
-
-
-def _find_screen(image: Sequence[NDArray[Any]], alpha: NDArray[np.uint8]) -> tuple[_Values, float]:
-    """Return the typical chroma of the background, and from 0 to 1 how surely it is a screen."""
-    opacity, *planes = (cv2.resize(x, (_SAMPLES,) * 2, interpolation=cv2.INTER_NEAREST) for x in (alpha, *image))
-    behind = _read_chroma(planes)[opacity == 0]
-    if len(behind) < _SAMPLES:
-        return np.zeros(2, np.float32), 0
-    screen = np.median(behind, 0)
-    red, green, blue = _FROM_CHROMA @ screen
-    lead = max(green - max(red, blue), blue - max(red, green))  # before a warm color, fingers would turn gray
-    evenness = np.mean(np.linalg.norm(behind - screen, axis=1) < _SAME * np.linalg.norm(screen))
-    return screen, float(np.interp(lead, (_DULL, _STRONG), (0, 1)) * np.interp(evenness, (_UNEVEN, _EVEN), (0, 1)))
 
 
 def _measure_excess(tint: _Values, alpha: NDArray[np.uint8], rim: int) -> _Values:
