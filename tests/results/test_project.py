@@ -18,12 +18,15 @@ from palettes import read_palette
 
 from isomer.cli.main import main
 from isomer.errors import InputError
+from isomer.flow.dis import DISFlow
 from isomer.media import OUTPUT_FORMATS, RenderOptions, open_frames, open_outputs
 from isomer.media.images.files import decode_gray, read_gray, read_image, write_image
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.pipeline import add_corrections, find_objects, segment_video
-from isomer.results.project import default_project_path, read_project
+from isomer.pipeline.projects import refuse_other_results
+from isomer.results import Results
+from isomer.results.project import FIXED_OPTIONS, default_project_path, read_project, save_project
 
 COUNT = 16
 
@@ -166,6 +169,45 @@ def test_segmentation_options_cannot_change_in_a_project(project: Path, option: 
         find_objects(project, VideoOptions(threshold=0.3))
     with pytest.raises(InputError, match="a project already"):
         find_objects(project, VideoOptions(), project.with_name("other.isomer.json"))
+
+
+SAME_OPTIONS = {  # a value, another spelling of it, and another value
+    "quality": ("fast", "fast", "best"),
+    "model": (Path("mine.onnx"), "mine.onnx", "other.onnx"),
+    "size": (np.int64(256), 256, 320),
+    "flow": (DISFlow(), DISFlow(), "raft"),
+    "max_step": (2, 2, 3),
+    "key_interval": (5, 5, 7),
+    "views": (2, 2, 4),
+    "smoothing": (2, 2.0, 3),
+    "passes": (2, 2, 3),
+    "precision": ("float", "float", "int8"),
+    "crop": ((0, 0, 128, 96), "0,0,128,96", "0,0,96,96"),
+    "detail": (0, 0, 128),
+    "appearance": (192, 192, 160),
+    "tracking": (896, 896, 672),
+    "bars": (False, False, None),
+    "stride": (2, 2, 3),
+    "start": (2, "2", 3),
+    "end": ("0.2s", "0.20s", "0.3s"),
+}
+
+
+@pytest.mark.parametrize("name", FIXED_OPTIONS)
+def test_a_project_accepts_the_options_that_it_was_made_with(template: Path, tmp_path: Path, name: str) -> None:
+    (value, respelled, other), path = SAME_OPTIONS[name], tmp_path / "made.isomer.json"
+    with Results.open(template / "clip.isomer.zip") as results:
+        save_project(path, results, open_frames(template / "clip"), VideoOptions(**{name: value}))
+    for same in value, respelled:
+        refuse_other_results(VideoOptions(**{name: same}), read_project(path), FIXED_OPTIONS)
+    if other is not None:
+        with pytest.raises(InputError, match=f"^{name}=.*: cannot change"):
+            refuse_other_results(VideoOptions(**{name: other}), read_project(path), FIXED_OPTIONS)
+
+
+def test_the_options_of_a_project_outlast_a_correction(project: Path, truth: list[NDArray[np.uint8]]) -> None:
+    add_corrections(project, [Correction(0, remove=(object_center(truth[0], 2),))])
+    assert len(masks(project, key_interval=1)) == COUNT
 
 
 def test_the_stored_threshold_and_any_device_or_backend_are_accepted(project: Path) -> None:

@@ -73,6 +73,11 @@ class Option:
             except ValueError as error:
                 raise ArgumentError(name, item, str(error)) from None
 
+    def normalize(self, value: object) -> object:
+        """Return a valid value such that all its spellings are equal; a Python object becomes the name of its type."""
+        plain = type(value).__name__ if callable(value) else self.kind(value)
+        return self.parse(plain) if self.parse else plain
+
     def _find_problem(self, value: Any) -> str:
         """Return what a value must be, or nothing if it is valid."""
         if self.kind is bool:

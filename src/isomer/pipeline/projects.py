@@ -27,12 +27,13 @@ from isomer.media.reading.sampling import SampledFrames, select_frames
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject, objects_in
 from isomer.objects.video_objects import VideoObjects, label_shape
-from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
 from isomer.pipeline.store import finish_tracking, identify_objects, open_session
 from isomer.results import Results
 from isomer.results.project import (
+    FIXED_OPTIONS,
     SUFFIX,
     Project,
     default_project_path,
@@ -46,10 +47,6 @@ from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.progress import show_progress
 from isomer.system.spool import Spool
 from isomer.weights import EARLIER_MODEL
-
-# These options do not change the stored results: they choose the hardware, or edges, which are refined again.
-_CHANGEABLE = ("backend", "device", "batch", "ahead", "edges")
-_FIXED = (*(name for name in get_options(SegmenterOptions) if name not in _CHANGEABLE), "stride", "start", "end")
 
 _log = logging.getLogger(__name__)
 
@@ -116,7 +113,7 @@ def open_project(
     path, options = Path(path), options or VideoOptions()
     project = read_project(path)
     _check_weights(options, project)
-    refuse_other_results(options, project, _FIXED)
+    refuse_other_results(options, project, FIXED_OPTIONS)
     frames = _open_video(video or _locate_video(path, project), project, options, image16)
     with show_progress(progress):
         stored = _open_results(path, project, frames)
@@ -237,10 +234,11 @@ def create_project_from_masks(
 def refuse_other_results(options: VideoOptions, project: Project, names: Sequence[str]) -> None:
     """Raise an error if an option of these names has neither its default nor the value of the project."""
     earlier_defaults = VideoOptions(model=EARLIER_MODEL)  # a project does not state which version has made it
-    allowed = [group.as_dict(VideoOptions) for group in (VideoOptions(), earlier_defaults, project.options)]
+    groups = [group.as_dict(VideoOptions) for group in (VideoOptions(), earlier_defaults, project.options)]
     for name in names:
-        value = getattr(options, name)
-        if value != getattr(VideoOptions, name) and all(value != values[name] for values in allowed):
+        value, option = getattr(options, name), get_options(VideoOptions)[name]
+        allowed = [option.normalize(values[name]) for values in groups if values[name] is not None]
+        if value != option.default and option.normalize(value) not in (*allowed, project.other_options.get(name)):
             raise ArgumentError(name, value, "cannot change in a project file; leave it out")
 
 

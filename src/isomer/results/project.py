@@ -10,10 +10,10 @@ import json
 import os
 import warnings
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from contextvars import ContextVar
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from numbers import Real
 from pathlib import Path
@@ -23,8 +23,8 @@ from isomer.errors import InputError, brief, suggestion
 from isomer.media import FrameSource
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject
-from isomer.options import VideoOptions
-from isomer.options.option_group import is_given
+from isomer.options import SegmenterOptions, VideoOptions
+from isomer.options.option_group import get_options, is_given
 from isomer.results.project_video import describe_location, fingerprint, search_video
 from isomer.results.results import Results
 from isomer.system.deprecation import earlier_form
@@ -32,6 +32,11 @@ from isomer.system.files import FileTransaction, lock_file, report_write_errors
 from isomer.system.stored_formats import PROJECT, PROJECT_FILE
 
 SUFFIX = ".isomer.json"
+
+# These options do not change the stored results: they choose the hardware, or edges, which are refined again.
+_CHANGEABLE = ("backend", "device", "batch", "ahead", "edges")
+FIXED_OPTIONS = (*(name for name in get_options(SegmenterOptions) if name not in _CHANGEABLE), "stride", "start", "end")
+"""Options that a run on a project cannot change."""
 
 _MAX_FILE_BYTES = 2**26  # size of a project file, which limits memory
 _MAX_CORRECTIONS = 1000  # of a project; each one that its zip lacks is tracked
@@ -55,6 +60,8 @@ class Project:
     corrections: tuple[Correction, ...] = ()  # corrections in the order in which they are applied
     format: int = PROJECT.number  # format of the results in the zip
     absolute_video: str | None = None  # path of a video outside the folder, for a project that is moved alone
+    # the other options that the segmentation was given, by name; they are only compared, so a file can load no model
+    other_options: Mapping[str, object] = field(default_factory=dict)
 
     def completed(self, options: VideoOptions) -> VideoOptions:
         """Return the options, with values of the project where they have defaults."""
@@ -100,6 +107,7 @@ class Project:
             "keep": options.keep,
             "drop": options.drop,
             "corrections": [correction.to_dict() for correction in self.corrections],
+            **({"options": self.other_options} if self.other_options else {}),
         }
         return content | {
             name: value for name in _OPTIONAL if (value := getattr(options, name)) != getattr(VideoOptions, name)
@@ -127,6 +135,7 @@ class Project:
             frame_times=tuple(FrameTime(int(index), float(time)) for index, time in content["moments"]),
             objects=tuple(TrackedObject.from_dict(obj) for obj in content["objects"]),
             absolute_video=str(content["absolute_video"]) if "absolute_video" in content else None,
+            other_options={**content.get("options", {})},
         )
         corrections = [Correction.from_dict(correction, holds=False) for correction in content["corrections"]]
         if content.get(PROJECT.key, 1) == 1:  # which skipped corrections of other frames
@@ -182,7 +191,7 @@ def read_project(path: str | Path) -> Project:
         problem = f'no "{error.args[0]}"' if isinstance(error, KeyError) else brief(error)
         raise InputError(f"{path}: invalid project file ({problem}); fix it or create it again") from error
     known = project.to_dict()
-    _check_keys(path, content, {*known, *_OPTIONAL, PROJECT.key, "absolute_video"})
+    _check_keys(path, content, {*known, *_OPTIONAL, PROJECT.key, "absolute_video", "options"})
     for obj, known_obj in zip(content["objects"], known["objects"], strict=True):
         _check_keys(path, obj, {*known_obj, "category"})
     for correction in content["corrections"]:
@@ -234,11 +243,21 @@ def save_project(
         frame_times=tuple(results.frame_times),
         objects=tuple(results.steps[0].objects),
         corrections=tuple(results.corrections),
+        other_options=_describe_other_options(options),
     )
     with lock_project(path), FileTransaction() as transaction, report_write_errors(path):
         transaction.file(path).write_text(project.to_json(), encoding="utf-8")
         results.save(transaction.file(default_project_path(path)))
     return project
+
+
+def _describe_other_options(options: VideoOptions) -> dict[str, object]:
+    """Return the given options that a project cannot change and has no key for, as values for JSON."""
+    return {
+        name: declaration.normalize(value)
+        for name, declaration in get_options(SegmenterOptions).items()
+        if name in FIXED_OPTIONS and name not in _OPTIONAL and (value := getattr(options, name)) != declaration.default
+    }
 
 
 def _to_dict(path: Path, entries: list[tuple[str, Any]]) -> dict[str, Any]:
