@@ -1,6 +1,6 @@
 # The starter: your own folder of videos with masks. It starts from isomer_efficientnet_lite0, so the result is for
 # non-commercial use only. For paid work, start from the default model by adding these overrides:
-#   model.encoder=dinov2 model.head_width=32 model.init=isomer_dinov2 'model.freeze=[]'
+#   model.encoder=dinov2 model.init=isomer_dinov2 'model.freeze=[]'
 # To train:
 #   isomer train configs/finetune.yaml data.root=FOLDER
 # FOLDER holds <video>/frames/*.jpg and <video>/masks/*.png of the same names (255 object, 0 background, 128 unknown; a

@@ -354,6 +354,29 @@ def test_predict_prints_a_line_per_sequence_or_json(run: Run, folder: Path, tmp_
     assert "other options" in run(*command, "--views", "2", cwd=tmp_path).err
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("is_packaged", [True, False])
+def test_predict_goes_on_with_new_weights_only_of_the_package(
+    run: Run, folder: Path, tmp_path: Path, is_packaged: bool
+) -> None:
+    for name in ("camel", "dog"):
+        (tmp_path / "data" / name).mkdir(parents=True)
+        for index in range(2):
+            cv2.imwrite(str(tmp_path / "data" / name / f"{index}.png"), np.zeros((32, 32, 3), np.uint8))
+    command = ["predict", "data", "-o", "maps", "--size", "64", "--tracking", "0", "--detail", "0", "--edges", "map"]
+    command += [] if is_packaged else ["--model", str(folder / "random.safetensors"), "--backend", "torch"]
+    assert run(*command, "--sequences", "camel", cwd=tmp_path).code == 0
+    path = tmp_path / "maps/predictions.json"
+    earlier = json.loads(path.read_text()) | {"weights": 64 * "0"}
+    path.write_text(json.dumps(earlier))
+    if is_packaged:
+        with pytest.warns(UserWarning, match="earlier weights of isomer_dinov2"):
+            assert "dog: 2 maps written" in run(*command, cwd=tmp_path).out
+    else:
+        assert "other options" in run(*command, cwd=tmp_path).err
+    assert json.loads(path.read_text()) == earlier
+
+
 @pytest.mark.parametrize(("option", "is_verbose"), [([], False), (["-v"], True)])
 def test_verbose_prints_debug_messages_and_the_traceback(option: list[str], is_verbose: bool, folder: Path) -> None:
     command = [sys.executable, "-m", "isomer.cli.main", "segment", "one.mp4", *option]

@@ -39,6 +39,10 @@ def test_features_are_those_of_the_graph_in_the_package() -> None:
         assert (half - expected_half).norm() < 0.05 * expected_half.norm()  # OpenCV rounds the pixels
 
 
+def test_the_default_model_has_one_architecture_with_and_without_its_weights() -> None:
+    assert create_model("isomer_dinov2", pretrained=False).config == create_model("isomer_dinov2").config
+
+
 @torch.no_grad()
 def test_given_features_replace_the_frozen_part() -> None:
     model, (frame, flow) = create_model("isomer_dinov2", pretrained=False), torch.rand(2, 1, 3, 64, 96)

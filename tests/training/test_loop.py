@@ -22,12 +22,12 @@ from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.images.files import read_gray, write_image
 from isomer.model.checkpoint import load_checkpoint, save_model
-from isomer.model.config import IsomerConfig
+from isomer.model.config import HeadName, IsomerConfig
 from isomer.model.network import Isomer
 from isomer.training import loop
 from isomer.training.batch_norm import SharedBatchNorm2d
 from isomer.training.build import MicroBatches, build_model, build_optimizer, build_samples
-from isomer.training.checkpoint import Checkpoint
+from isomer.training.checkpoint import Checkpoint, read_state
 from isomer.training.config import OptimizerConfig, TrainConfig, load_config
 from isomer.training.ema import MovingAverage
 from isomer.training.log import Log
@@ -310,9 +310,9 @@ def test_changed_validation_resets_the_best_score(config_file: Path, tmp_path: P
     optimizer = build_optimizer(model, first.optimizer)
     state = fabric, model, average, optimizer
     Checkpoint(path, first, *state).save(3, 0.5)
-    assert Checkpoint(path, first, *state).restore() == (3, 0.5)
+    assert Checkpoint(path, first, *state).restore(read_state(path)) == (3, 0.5)
     other = load_config(config_file, ["validation.path=videos", "validation.stride=2"])
-    assert Checkpoint(path, other, *state).restore() == (3, -1.0)
+    assert Checkpoint(path, other, *state).restore(read_state(path)) == (3, -1.0)
 
 
 @pytest.mark.slow
@@ -489,10 +489,26 @@ def test_training_starts_from_initial_weights(config_file: Path, tmp_path: Path)
         assert torch.equal(value, start.state_dict()[name])
     shipped = ["model.encoder=efficientnet_lite0", "model.init=isomer_efficientnet_lite0", "model.head_width=64"]
     assert build_model(load_config(config_file, shipped).model).training
-    with pytest.raises(InputError, match="head_width"):
-        build_model(
-            load_config(config_file, [f"model.init={tmp_path / 'start.safetensors'}", "model.head_width=8"]).model
-        )
+    for key, value in ("encoder", "mit_b0"), ("fusion", "cst"):
+        other = [f"model.init={tmp_path / 'start.safetensors'}", f"model.{key}={value}"]
+        with pytest.raises(InputError, match=f"^model.{key}: .* not {value};"):
+            build_model(load_config(config_file, other).model)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("head", "next_head"), [("mlp", "pyramid"), ("pyramid", "mlp")])
+def test_a_run_keeps_the_head_of_its_initial_weights_also_after_these_are_replaced(
+    config_file: Path, tmp_path: Path, head: HeadName, next_head: HeadName
+) -> None:
+    path, start = tmp_path / "start.safetensors", IsomerConfig(head=head, head_width=8)
+    options = [f"model.init={path}", "optimizer.batch=2", "optimizer.schedule=constant"]
+    save_model(Isomer(start), path, {"license": "MIT"})
+    with pytest.warns(UserWarning, match=f"keeps its own head .model.head={head} model.head_width=8"):
+        assert train(load_config(config_file, [*options, "optimizer.steps=1"]))
+    save_model(Isomer(IsomerConfig(head=next_head, head_width=12)), path, {"license": "MIT"})
+    assert train(load_config(config_file, [*options, "optimizer.steps=2"]), resume=True)
+    trained = load_checkpoint(tmp_path / "run/last.safetensors")
+    assert (trained.config, trained.metadata["step"], trained.metadata["license"]) == (start, "2", "MIT")
 
 
 @pytest.mark.slow

@@ -7,6 +7,7 @@ images, <sequence>/<frame>.png, for `isomer evaluate`. Run it again to resume.
 from __future__ import annotations
 
 import argparse
+import warnings
 from pathlib import Path
 
 from isomer.cli._arguments import (
@@ -22,6 +23,7 @@ from isomer.options import SegmenterOptions, VideoOptions
 from isomer.options.option_group import get_options
 from isomer.options.output_settings import output_settings, resume_options
 from isomer.system.stored_formats import PREDICTIONS
+from isomer.weights import NETWORKS
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -55,11 +57,17 @@ def run(arguments: argparse.Namespace) -> int:
     settings |= {name: value if isinstance(value, bool) else list(value) for name, value in choice.items()}
     if earlier and choice.keys() - earlier.keys():
         raise other_settings(arguments.out)
-    if weights is not None:
-        settings["weights"] = hashlib.sha256(weights.read_bytes()).hexdigest()
-        if settings["weights"] == earlier.get("weights"):
+    checksum = weights and hashlib.sha256(weights.read_bytes()).hexdigest()
+    # A new version may have replaced the weights of a packaged model, and has to go on with the folder.
+    is_updated = settings["model"] in NETWORKS and earlier.get("weights", checksum) != checksum
+    if checksum and not is_updated:
+        settings["weights"] = checksum
+        if checksum == earlier.get("weights"):
             settings["model"] = earlier.get("model", settings["model"])  # the same file, but perhaps moved
     check_dataset(arguments.dataset, arguments.out, settings, arguments.sequences)
+    if is_updated:
+        problem = f"has maps of earlier weights of {settings['model']}; to score one network, use a new folder"
+        warnings.warn(f"{arguments.out}: {problem}", stacklevel=2)
     segmenter = Segmenter(**options.as_dict(SegmenterOptions) | choice)
     sequences = []
     for sequence in predict_dataset(

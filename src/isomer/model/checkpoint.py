@@ -242,7 +242,7 @@ def _remove_prefix(state: dict[str, Any]) -> dict[str, Any]:
     return {name.removeprefix(prefix): value for name, value in state.items() if name.startswith(prefix)}
 
 
-def _head_width(state: dict[str, Tensor], path: Path, head: object = "mlp") -> int:
+def read_head_width(state: dict[str, Tensor], path: Path, head: object = "mlp") -> int:
     """Read the head's width from its largest kernel, so that no file causes much larger allocations than itself."""
     name, factor, side = ("rungs.0.merge", 1, 3) if head == "pyramid" else ("linear_fuse", 4, 1)
     name = f"decode_head.{name}.conv.weight"
@@ -266,7 +266,7 @@ def _published_config(state: dict[str, Tensor], path: Path) -> IsomerConfig:
             f"{path}: not an Isomer checkpoint, tensor 'backbone_x.patch_embed.proj.weight' (Swin-T) "
             f"or 'backbone_x.patch_embed1.proj.weight' (MiT-B0) is missing; {_ACCEPTED}"
         )
-    return IsomerConfig(encoder=encoder, fusion="published", head_width=_head_width(state, path))
+    return IsomerConfig(encoder=encoder, fusion="published", head_width=read_head_width(state, path))
 
 
 def _create_own_network(header: str, state: dict[str, Tensor], path: Path) -> Isomer:
@@ -278,7 +278,7 @@ def _create_own_network(header: str, state: dict[str, Tensor], path: Path) -> Is
     CHECKPOINT.check(path, content, ("config", "metadata"))
     if config.keys() - IsomerConfig().to_dict().keys():
         raise made_later(path)
-    config["head_width"] = _head_width(state, path, config.get("head"))
+    config["head_width"] = read_head_width(state, path, config.get("head"))
     try:
         model = Isomer(IsomerConfig.from_dict(config))
     except (ValueError, TypeError) as error:

@@ -6,6 +6,7 @@ import atexit
 import math
 import multiprocessing
 import signal
+import warnings
 from collections.abc import Iterator
 from dataclasses import replace
 from fnmatch import fnmatchcase
@@ -25,7 +26,7 @@ from isomer.datasets.sequences import VideoSequence
 from isomer.datasets.splits import select_sequences
 from isomer.errors import InputError
 from isomer.model.checkpoint import load_encoder
-from isomer.model.config import IsomerConfig
+from isomer.model.config import HeadName, IsomerConfig
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
 from isomer.runtime.download import fetch_weights
@@ -48,8 +49,14 @@ _SWIN_TINY = HubFile(
 )
 
 
-def build_model(config: ModelConfig) -> Isomer:
-    """Build the network with its initial weights; frozen parts have no gradients."""
+def build_model(config: ModelConfig, resumed_head: tuple[HeadName, int] | None = None) -> Isomer:
+    """Build the network with its initial weights; frozen parts have no gradients.
+
+    Args:
+        config: The network. Initial weights keep their own head, and pruned ones stay pruned.
+        resumed_head: Kind and width of the head in the state that will replace the weights. It is not that of the
+            initial weights if an update has replaced these since the run began.
+    """
     architecture = IsomerConfig(config.encoder, config.fusion, config.head_width, head=config.head)
     model = Isomer(architecture)
     if config.encoder_weights is not None:
@@ -59,14 +66,27 @@ def build_model(config: ModelConfig) -> Isomer:
         for encoder in (model.backbone_x, model.backbone_y):
             load_encoder(encoder, path)
     if config.init is not None:
-        model = create_model(config.init).train()
-        start = replace(model.config, hidden={})  # pruned weights stay pruned
-        if start != architecture:
-            raise InputError(f"{config.init}: is a {start}, not a {architecture}; correct one of them")
+        model = _load_initial_weights(config.init, config, resumed_head).train()
     for parameter in _encoder_parameters(model, config.freeze):
         parameter.requires_grad_(False)
     # The fastest layout for convolutions on CPU and tensor cores; PyTorch's stub lacks the argument.
     model.to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+    return model
+
+
+def _load_initial_weights(name: str, config: ModelConfig, resumed_head: tuple[HeadName, int] | None) -> Isomer:
+    """Return the network of `model.init`, or one like it that has the head of a resumed run."""
+    model = create_model(name)
+    start = model.config
+    for key in "encoder", "fusion":
+        if (value := getattr(start, key)) != getattr(config, key):
+            raise InputError(f"model.{key}: {name} has {value}, not {getattr(config, key)}; correct it or model.init")
+    if resumed_head:
+        metadata, model = model.metadata, Isomer(replace(start, head=resumed_head[0], head_width=resumed_head[1]))
+        model.metadata = metadata
+    elif any(getattr(start, key) != getattr(config, key) for key in config.model_fields_set & {"head", "head_width"}):
+        own = f"model.head={start.head} model.head_width={start.head_width}"
+        warnings.warn(f"{name}: keeps its own head ({own}); leave both keys out", stacklevel=2)
     return model
 
 

@@ -10,6 +10,8 @@ from lightning_fabric import Fabric
 from pydantic import ValidationError
 
 from isomer.errors import InputError, reason
+from isomer.model.checkpoint import read_head_width
+from isomer.model.config import HeadName
 from isomer.model.network import Isomer
 from isomer.system.files import atomic_path
 from isomer.system.stored_formats import TRAINING_STATE, made_later
@@ -29,6 +31,34 @@ _CHANGEABLE: dict[str, Any] = {
 
 
 _KEYS = ("config", "step", "best", "model", "average", "optimizer", "precision")
+
+
+def read_state(path: Path) -> dict[str, Any]:
+    """Return the content of a state's file, for `Checkpoint.restore`."""
+    try:
+        with path.open("rb") as file:
+            state = torch.load(file, map_location="cpu", weights_only=True)
+    except FileNotFoundError:
+        raise InputError(f"{path}: no checkpoint to resume from; start a new run") from None
+    except Exception as error:  # a damaged pickle may raise anything
+        raise _unusable(path) from error
+    if not isinstance(state, dict):
+        raise _unusable(path)
+    TRAINING_STATE.check(path, state, _KEYS)
+    return state
+
+
+def find_head(state: dict[str, Any], path: Path) -> tuple[HeadName, int]:
+    """Return the kind and the width of the head in a state; its config need not have them, see `build_model`."""
+    try:
+        head: HeadName = "pyramid" if any(".rungs." in name for name in state["model"]) else "mlp"
+        return head, read_head_width(state["model"], path, head)
+    except (AttributeError, InputError, KeyError, TypeError) as error:
+        raise _unusable(path) from error
+
+
+def _unusable(path: Path) -> InputError:
+    return InputError(f"{path}: not readable as the state of a run; start the run again in another folder")
 
 
 class Checkpoint:
@@ -73,25 +103,15 @@ class Checkpoint:
             except (OSError, RuntimeError) as error:
                 raise InputError(f"{self.path}: cannot be written ({reason(error)}); make room and resume") from error
 
-    def restore(self) -> tuple[int, float]:
-        """Restore the state, and return the next step and the best score, -1 if the validation has changed."""
-        unusable = f"{self.path}: not readable as the state of a run; start the run again in another folder"
-        try:
-            with self.path.open("rb") as file:
-                state: dict[str, Any] = torch.load(file, map_location="cpu", weights_only=True)
-        except FileNotFoundError:
-            raise InputError(f"{self.path}: no checkpoint to resume from; start a new run") from None
-        except Exception as error:  # a damaged pickle may raise anything
-            raise InputError(unusable) from error
-        if not isinstance(state, dict):
-            raise InputError(unusable)
-        self.format = TRAINING_STATE.check(self.path, state, _KEYS)
+    def restore(self, state: dict[str, Any]) -> tuple[int, float]:
+        """Restore a state, and return the next step and the best score, -1 if the validation has changed."""
+        self.format = state.get(TRAINING_STATE.key, 1)
         try:
             before = TrainConfig.model_validate_json(state["config"])  # new keys get their defaults
         except (KeyError, TypeError, ValidationError) as error:
             if isinstance(error, ValidationError) and error.errors()[0]["type"] == "extra_forbidden":
                 raise made_later(self.path) from error
-            raise InputError(unusable) from error
+            raise _unusable(self.path) from error
         if TRAINING_STATE.key not in state and "stored_flow" in before.data.model_fields_set:
             self.format = 2  # the first files of this format have no number
         self._check(before)
@@ -102,7 +122,7 @@ class Checkpoint:
             self._fabric.strategy.precision.load_state_dict(state["precision"])
             step, best = int(state["step"]), float(state["best"])
         except (KeyError, TypeError, ValueError, RuntimeError) as error:
-            raise InputError(unusable) from error
+            raise _unusable(self.path) from error
         self._check_steps(before.optimizer, step)
         return step, best if before.validation == self.config.validation else -1.0
 

@@ -38,7 +38,8 @@ class ModelConfig(_Section):
     head: HeadName = "mlp"
     head_width: Positive = 64
     encoder_weights: Path | None = None  # file with ImageNet weights for both encoders, or the Hub's name of Swin-T
-    # weights of the whole network: a checkpoint of the same architecture, or a model of the package
+    # weights of the whole network: a checkpoint or a model of the package; it needs this encoder and fusion, and
+    # keeps its own head
     init: str | None = None
     freeze: tuple[str, ...] = ()  # modules of the encoders that are not trained: `stem`, `*.depthwise`, `backbone_y`
 

@@ -29,7 +29,7 @@ from isomer.training.build import (
     build_samples,
     learning_rate_factor,
 )
-from isomer.training.checkpoint import Checkpoint
+from isomer.training.checkpoint import Checkpoint, find_head, read_state
 from isomer.training.config import HardwareConfig, LossConfig, TrainConfig
 from isomer.training.ema import MovingAverage
 from isomer.training.interrupt import StopRequest
@@ -70,7 +70,8 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
     with _report_hardware_errors(config.hardware):
         fabric.launch()
     torch.manual_seed(config.seed)
-    network = build_model(config.model)
+    state = read_state(path) if resume else None
+    network = build_model(config.model, None if state is None else find_head(state, path))
     average = MovingAverage(network, config.optimizer.ema)
     if fabric.world_size > 1:
         share_batch_norm(network)
@@ -80,7 +81,8 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
     model.mark_forward_method("forward_with_heat_maps")
     average.model.to(fabric.device)
     checkpoint = Checkpoint(path, config, fabric, network, average, optimizer)
-    first, best = checkpoint.restore() if resume else (0, -1.0)
+    first, best = (0, -1.0) if state is None else checkpoint.restore(state)
+    del state  # it has copies of the weights
 
     samples = build_samples(config, checkpoint.format)
     windows = SQUARE if checkpoint.format == 1 else LINES
