@@ -40,7 +40,7 @@ def render_pairs(photographs, monkeypatch, name):
     for seed in range(20):
         pair = []
         for fraction in 0, 1:
-            for other in "_HELD", "_TOUCHED", "_FOREGROUND", "_NAME_BAR":
+            for other in "_HELD", "_TOUCHED", "_FOREGROUND", "_NAME_BAR", "_PETTED", "_OVERGROWN":
                 monkeypatch.setattr(composer, other, fraction * (other == name))
             frame, labels = compose_still(photographs, np.random.default_rng(seed), SIZE).render()
             pair += [frame.astype(int), labels > 0]
@@ -77,6 +77,27 @@ def test_things_behind_a_body_and_a_name_bar_leave_its_mask_alone(photographs, m
         outside.append(is_changed[~body].any())
     assert np.mean(outside) > 0.7
     assert np.mean(inside) > 0.7 if covers_body else not any(inside)
+
+
+@pytest.mark.parametrize("name", ["_PETTED", "_OVERGROWN"])
+def test_what_reaches_in_from_outside_hides_a_part_of_an_animal_and_is_not_in_its_mask(
+    photographs, tmp_path, monkeypatch, name
+) -> None:
+    image, mask = draw_person()
+    image[60:70, 84:104] = SKIN  # a bare arm
+    mask[-10:] = 0  # only people whom the frame does not cut are pasted
+    write_image(tmp_path / "people/masks/a.png", mask)
+    write_image(tmp_path / "people/images/a.png", image)
+    write_image(tmp_path / "cats/images/a.png", np.where(mask[..., None], SHIRT, WALL).astype(np.uint8))
+    write_image(tmp_path / "cats/masks/a.png", mask)
+    sampler = SceneSampler([tmp_path / "cats", tmp_path / "people"], [tmp_path / "walls"], [1, 1e-9])
+    hidden = []
+    for plain, body, frame, mask in render_pairs(Photographs(sampler, ["cat", "person"]), monkeypatch, name):
+        assert not (mask & ~body).any()
+        is_covered = np.abs(frame - plain).max(2) > 130
+        assert not (cv2.erode(is_covered.view(np.uint8), np.ones((3, 3))) & mask).any()
+        hidden.append((body & ~mask).any())
+    assert np.mean(hidden) > 0.5
 
 
 def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs, monkeypatch) -> None:

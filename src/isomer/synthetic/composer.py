@@ -20,6 +20,9 @@ _KINDS: dict[Kind, float] = {"person": 0.45, "animal": 0.25, "vehicle": 0.15, "t
 _FOREGROUND = 0.3  # fraction of the people and animals before which something lies near the camera
 _HELD = 0.5  # fraction of the leading people who hold a thing
 _TOUCHED = 0.35  # fraction of the leading people and animals who have furniture or a picture behind them
+_PETTED = 0.3  # fraction of the leading animals to which somebody reaches from outside the frame
+_OVERGROWN = 0.15  # fraction of the leading people and animals to which a plant does
+_ARM_TRIES = 12  # people among whom a bare forearm is sought
 _NAME_BAR = 0.1  # fraction of the frames with a leading person that have a name bar
 _SLIDES = 0.03  # fraction of the composed frames that show a slide
 
@@ -56,6 +59,7 @@ class _Builder:
         self.sprites: list[Sprite] = []
         self.kinds: list[Kind] = []
         self.sources: list[str] = []
+        self.nearest: Point = size[0] / 2, 2.0 * size[1]  # foot of what lies before all objects
 
     def build(self, reflection: float) -> Composition:
         rng, draw = self.rng, self.rng.random()
@@ -109,6 +113,11 @@ class _Builder:
         if is_living and rng.random() < _FOREGROUND:
             self.add_foreground()
         overlay = props.draw_name_bar(rng, self.size) if is_person and rng.random() < _NAME_BAR else None
+        if self.kinds[lead] == "animal" and rng.random() < _PETTED:
+            for _ in range(rng.integers(1, 3)):
+                self.add_arm(*self.draw_approach(body))
+        if is_living and rng.random() < _OVERGROWN:
+            self.sprites.append(Sprite(*props.draw_leaves(rng, self.size, *self.draw_approach(body)), self.nearest))
         return replace(self.finish(photograph, background, lead), overlay=overlay)
 
     def finish(self, photograph: Image, background: Image, lead: int | None) -> Composition:
@@ -275,6 +284,36 @@ class _Builder:
             alpha = np.asarray(cv2.subtract(alpha, np.minimum(fingers, body.alpha)), np.uint8)
         self.sprites.append(Sprite(image, alpha, (body.foot[0], body.foot[1] + 0.1), body.owner))
 
+    def draw_approach(self, body: Sprite) -> tuple[Point, Point]:
+        """Return a point on the left, right or lower border of the frame, and one on that side of a body."""
+        (width, height), along = self.size, self.rng.uniform(0.2, 1)
+        start = ((0, along * height), (width, along * height), (along * width, height))[self.rng.integers(3)]
+        pixels = np.argwhere(body.alpha[::4, ::4] >= body.alpha[::4, ::4].max())[:, ::-1] * 4.0
+        order = np.linalg.norm(pixels - start, axis=1).argsort()
+        end = pixels[order[int(len(order) * self.rng.uniform(0.05, 0.4))]]
+        # Where the body is at the border itself, the way begins outside the frame.
+        start = end + (start - end) * max(0.4 * min(self.size) / (np.linalg.norm(start - end) + 1e-6), 1)
+        return (start[0], start[1]), (end[0], end[1])
+
+    def add_arm(self, start: Point, end: Point) -> None:
+        """Add somebody's forearm that reaches from one point to another. It is no object."""
+        way = complex(*np.subtract(start, end))
+        for _ in range(_ARM_TRIES):
+            cutout = self.read("person")[0]
+            if not (hands := props.find_hands(cutout.image, cutout.alpha)):
+                continue
+            hand, (x, y, w, h) = hands[self.rng.integers(len(hands))], cutout.box
+            to_shoulder = complex(x + w / 2 - hand[0], y + 0.2 * h - hand[1])
+            scale = abs(way) / (h * self.rng.uniform(0.1, 0.2))
+            placement = similarity(float(np.angle(way / to_shoulder)), scale, hand, end)
+            sides = 2.3 * abs(way), 0.08 * h * scale
+            strip = props.draw_board(self.size, start, sides, float(np.angle(way)), 0.45)
+            image = self.warp(cutout.image, placement)
+            alpha = np.minimum(self.warp(cutout.alpha, placement, cv2.BORDER_CONSTANT), strip)
+            if 2 * alpha[props.find_skin(image)].sum() > alpha.sum():
+                self.sprites.append(Sprite(image, alpha, self.nearest))
+                return
+
     def add_behind(self, walls: list[Image], body: Sprite) -> None:
         """Paint a seat, a picture, a pole or a cutout onto the images behind a body, so that it touches the body."""
         rng, (left, top, width, height) = self.rng, cv2.boundingRect(body.alpha)
@@ -343,4 +382,4 @@ class _Builder:
             center = (int(width * rng.random()), int(height * rng.uniform(0.5 if shape == 1 else 0.8, 1)))
             axes = ((thickness, 2 * height), (2 * width, thickness), (thickness, 3 * thickness))[shape]
             cv2.ellipse(alpha, center, axes, rng.normal(0, 6 if shape < 2 else 40), 0, 360, 255, -1, cv2.LINE_AA)
-        self.sprites.append(Sprite(self.create_background()[0], alpha, (width / 2, 2.0 * height)))
+        self.sprites.append(Sprite(self.create_background()[0], alpha, self.nearest))

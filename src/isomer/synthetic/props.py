@@ -1,4 +1,4 @@
-"""Drawn things that the photographs lack: rods, boards, seats, pictures, name bars and slides.
+"""Drawn things that the photographs lack: rods, boards, seats, leaves, pictures, name bars and slides.
 
 All lengths and places are in pixels. A function that returns a mask gives uint8 [H, W] with soft edges.
 """
@@ -6,6 +6,7 @@ All lengths and places are in pixels. A function that returns a mask gives uint8
 from __future__ import annotations
 
 import string
+from itertools import product
 
 import cv2
 import numpy as np
@@ -21,13 +22,18 @@ _SKIN = (30, 135, 80), (255, 175, 128)  # lowest and highest YCrCb; the chroma i
 _SUBPIXEL = 4  # bits of the fractions in OpenCV's coordinates
 
 
+def find_skin(image: Image) -> NDArray[np.bool_]:
+    """Return the pixels of an RGB image that have a color of skin."""
+    return np.asarray(cv2.inRange(cv2.cvtColor(image, cv2.COLOR_RGB2YCrCb), *_SKIN) > 0)
+
+
 def find_hands(image: Image, alpha: Mask) -> list[Point]:
     """Return the far ends of the patches of skin that are neither at the top of a person nor at the bottom."""
     left, top, width, height = cv2.boundingRect(alpha)
     if not width:
         return []
     box = np.s_[top : top + height, left : left + width]
-    skin = cv2.inRange(cv2.cvtColor(image[box], cv2.COLOR_RGB2YCrCb), *_SKIN) & (alpha[box] > 127).view(np.uint8)
+    skin = (find_skin(image[box]) & (alpha[box] > 127)).view(np.uint8)
     _, regions, statistics, _ = cv2.connectedComponentsWithStats(skin)
     hands = []
     for number, (_, y, _, rows, area) in enumerate(statistics[1:], 1):
@@ -40,7 +46,7 @@ def find_hands(image: Image, alpha: Mask) -> list[Point]:
 
 def draw_rod(rng: np.random.Generator, size: tuple[int, int], grip: Point, angle: float, extent: float) -> Mask:
     """Return the mask of a rod for a person of some extent. It may end in heads, as clubs, barbells and guitars do."""
-    mask, direction = np.zeros(size[::-1], np.uint8), np.array([np.cos(angle), np.sin(angle)])
+    mask, direction = np.zeros(size[::-1], np.uint8), _to_vector(angle)
     length, thickness = extent * rng.uniform(0.4, 1.5), max(extent * np.exp(rng.uniform(-4.4, -2.8)), 1.5)
     start = grip - direction * length * (rng.uniform(0.3, 0.5) if rng.random() < 0.3 else 0.06)
     _fill_rectangle(mask, start + direction * length / 2, (length, thickness), angle)
@@ -68,6 +74,23 @@ def draw_seat(rng: np.random.Generator, size: tuple[int, int], body: Rectangle) 
         rest = width * rng.uniform(0.45, 0.8), height * rng.uniform(0.2, 0.4)
         mask = np.maximum(mask, draw_board(size, (x, back - 0.4 * rest[1]), rest, angle, rng.uniform(0.2, 0.45)))
     return mask
+
+
+def draw_leaves(rng: np.random.Generator, size: tuple[int, int], root: Point, tip: Point) -> tuple[Image, Mask]:
+    """Return some branches that reach from one point toward another, with blades or round leaves, and their mask."""
+    image, alpha = np.zeros((*size[::-1], 3), np.uint8), np.zeros(size[::-1], np.uint8)
+    green = np.array([rng.uniform(0.4, 1.1), 1, rng.uniform(0.1, 0.5)]) * rng.uniform(70, 210)
+    reach, direction = np.hypot(*np.subtract(tip, root)), np.arctan2(tip[1] - root[1], tip[0] - root[0])
+    length, slenderness = reach * rng.uniform(0.15, 0.45), np.exp(rng.uniform(0.7, 3))
+    count, opening = int(1.5 * slenderness + 6), rng.uniform(0.5, 1.1)
+    for angle in direction + rng.normal(0, 0.25, rng.integers(1, 4)):
+        for along, side in product(np.linspace(0, 0.9, count), (-1, 1)):
+            lean = angle + side * opening * (1.1 - along**2) + rng.normal(0, 0.5 / slenderness)
+            center = root + along * reach * _to_vector(angle) + length / 2 * _to_vector(lean)
+            leaf = center.tolist(), (length, max(length / slenderness, 1.5)), np.degrees(lean)
+            cv2.ellipse(image, leaf, (green * rng.uniform(0.5, 1.3)).tolist(), -1, cv2.LINE_AA)
+            cv2.ellipse(alpha, leaf, 255, -1, cv2.LINE_AA)
+    return image, alpha
 
 
 def draw_paint(rng: np.random.Generator, size: tuple[int, int]) -> Image:
@@ -110,6 +133,10 @@ def hang_picture(wall: Image, picture: Image, place: Rectangle, border: int = 0,
     wall[_to_slices((left - border, top - border, width + 2 * border, height + 2 * border))] = color
     shown, part = cv2.resize(picture, (width, height), interpolation=cv2.INTER_AREA), wall[_to_slices(place)]
     part[:] = shown[max(-top, 0) :, max(-left, 0) :][: part.shape[0], : part.shape[1]]
+
+
+def _to_vector(angle: float) -> NDArray[np.float64]:
+    return np.array([np.cos(angle), np.sin(angle)])
 
 
 def _to_slices(rectangle: Rectangle) -> tuple[slice, slice]:
