@@ -595,7 +595,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "segment_to_results": (f"{_PIPELINE}:segment_to_results", "isomer.pipeline.create_results"),
     },
     "isomer.pipeline.projects": {
-        "FIXED_OPTIONS": "isomer.pipeline.projects:_FIXED",
+        "FIXED_OPTIONS": "isomer.pipeline.projects:FIXED_OPTIONS",
         "fingerprint": "isomer.results.project_video:fingerprint",
     },
     "isomer.pipeline.segmenter": {
