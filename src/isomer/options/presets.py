@@ -36,7 +36,7 @@ class QualityPreset:
     key_detail: float = 0.0
     memories: int = 1  # number of recent key frames by which the tracker finds an object
     has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
-    has_ropes: bool = False  # whether ropes, leashes and spokes are sought
+    has_ropes: bool = False  # whether ropes and leashes are sought
     max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
 
     @property

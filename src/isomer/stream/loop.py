@@ -36,7 +36,6 @@ from isomer.stream.parking import FrameParking
 from isomer.stream.resuming import SaveState, create_saver, restore_state, skip_to_second_anchor
 from isomer.stream.ropes import add_ropes
 from isomer.stream.smoothing import smooth
-from isomer.stream.spoked_wheels import add_spokes
 from isomer.stream.stream_networks import StreamNetworks
 from isomer.stream.tracked_detail import TrackedDetail
 from isomer.stream.tracked_frames import TrackerState, track_frames
@@ -124,8 +123,6 @@ class VideoLoop(Stages):
         maps: Iterator[FrameMaps] = chain.from_iterable(filled)
         if preset.has_ropes:
             maps = add_ropes(self.prefetch(maps), in_part)
-            # For hiding, a filled wheel is the better mistake.
-            maps = add_spokes(maps, networks.detect, in_part) if networks.detect and not is_generous else maps
         elif not is_generous:  # hiding keeps every part
             maps = take_medians(maps)
         return (item._replace(frame=self._fetch(item.frame)) for item in islice(maps, max(task.start - first, 0), None))

@@ -26,7 +26,7 @@ SaveState = Callable[[int, Callable[[Path], None]], object]
 """Takes the position at which a run can go on, and a function that writes the tracker's state for that to a file."""
 
 _PACKAGES = "isomer.flow.", "isomer.networks.", "isomer.objects.", "isomer.stream."
-_LINES_REACH = 64  # earlier frames on which the ropes and spokes of a frame depend
+_LINES_REACH = 64  # earlier frames on which the ropes of a frame depend
 _MAX_INTERVAL = MAX_DELAY - TRACKING.look_ahead  # frames that the tracker finishes at once within a shot
 
 
