@@ -24,7 +24,7 @@ _PETTED = 0.3  # fraction of the leading animals to which somebody reaches from 
 _OVERGROWN = 0.15  # fraction of the leading people and animals to which a plant does
 _ARM_TRIES = 12  # people among whom a bare forearm is sought
 _NAME_BAR = 0.1  # fraction of the frames with a leading person that have a name bar
-_SLIDES = 0.03  # fraction of the composed frames that show a slide
+_SLIDES = 0.07  # fraction of the composed frames that show a slide
 
 
 def compose(
