@@ -21,6 +21,7 @@ data:
     - {path: people, weight: 0.04, name: person}
     - {path: portraits, weight: 0.06}
     - {path: pets, weight: 0.08}
+    - {path: touched_pets, weight: 0.06, name: cat}  # also dogs; only the kind counts
     - {path: openimages, weight: 0.07}
     - {path: products, weight: 0.04}
     - {path: groceries, weight: 0.01}

@@ -51,3 +51,10 @@ for mask in clips/near_*/masks/*.png clips/person_*/masks/*.png; do
     cp "$mask" "people/masks/${clip#clips/}_$frame.png"
     cp "$clip/frames/$frame.jpg" "people/images/${clip#clips/}_$frame.jpg"
 done
+
+# Few photographs show a pet in somebody's hands or in its bed, but many videos do. So these get a weight of their own.
+rm -rf touched_pets && mkdir -p touched_pets/images touched_pets/masks
+while read -r name; do
+    cp "pets/masks/$name.png" touched_pets/masks/
+    cp "pets/images/$name".* touched_pets/images/
+done < "$lists/touched_pets.txt"

@@ -18,6 +18,7 @@ _COARSE = 4  # pixels per cell of a field
 # Prominence from which an object at rest is a main one beside others that move.
 _NEAR: dict[Kind, float] = {"person": 0.09, "animal": 0.09, "vehicle": 0.25, "thing": 0.2}
 _SPECK = 5 / _NEAR["person"]  # a person at rest is a main object beside moving ones of a fifth of the prominence
+_DRAGGING = 0.35  # fraction of the moving animals and vehicles with which hands, a blanket, water or dust move
 _MIN_PROMINENCE = 0.008  # below it, it is unknown whether an object at rest is the main one
 
 
@@ -80,8 +81,7 @@ class _Animator:
         rng, composition = self.rng, self.composition
         camera = self.pan + self.turn(np.divide(self.size, 2), 0 if self.is_camera_fixed else 0.005, 0.008)
         ground = camera + self.draw_depth()[..., None] * self.pan
-        background = composition.background if 0 in moving else composition.photograph
-        frame = self.move(background, self.look_up(ground + self.draw_ripples()))
+        behind = ground + self.draw_ripples()
         fields: dict[int | None, _Field] = {}
         for sprite in sorted(composition.sprites, key=lambda sprite: not sprite.is_solid):
             if sprite.owner in fields:
@@ -93,10 +93,14 @@ class _Animator:
                 if rng.random() < 0.5:  # a camera in the hand shifts what is near in any direction, and a bed gives way
                     field = field + self.draw_shift(0.006, 1) + self.draw_ripples()
             elif sprite.owner in moving:
-                field = field + self.draw_own_motion(sprite.alpha, composition.kinds[sprite.owner])
+                own = self.draw_own_motion(sprite.alpha, composition.kinds[sprite.owner])
+                field = field + own
+                if composition.kinds[sprite.owner] in ("animal", "vehicle") and rng.random() < _DRAGGING:
+                    behind = behind + own * self.draw_wake(sprite.alpha)
             elif composition.kinds[sprite.owner] in ("person", "animal") and rng.random() < 0.4:  # bystanders fidget
                 field = field + self.draw_vectors(8, 16) * np.float32(self.diagonal * rng.uniform(0, 0.0012))
             fields[sprite.owner] = field
+        frame = self.move(composition.background if 0 in moving else composition.photograph, self.look_up(behind))
         for sprite in composition.sprites:
             field, (x, y, width, height) = fields[sprite.owner], cv2.boundingRect(sprite.alpha)
             reach = int(np.abs(field).max()) + 2
@@ -150,6 +154,12 @@ class _Animator:
         part = np.clip(3 * (self.draw_noise(2, 6) - self.rng.uniform(-0.5, 1)), 0, 1)[..., None]
         waves = self.draw_vectors(6, 30) * self.diagonal * self.rng.uniform(0.001, 0.008)
         return np.asarray(part * (waves + self.draw_shift(0.003, 0.6)), np.float32)
+
+    def draw_wake(self, alpha: Mask) -> _Field:
+        """Return how much of an object's motion each cell of the background has, [h, w, 1]."""
+        inside = cv2.resize(alpha, self.grid.shape[1::-1]) / np.float32(255)
+        near = cv2.GaussianBlur(inside, (0, 0), 1 + self.rng.uniform(0.1, 0.3) * float(inside.sum()) ** 0.5)
+        return np.asarray(np.clip(8 * near * self.draw_noise(3, 7), 0, 1)[..., None], np.float32)
 
     def draw_own_motion(self, alpha: Mask, kind: Kind) -> _Field:
         """Return the motion of an object against the ground: it shifts, turns and, if it lives, bends."""
