@@ -114,6 +114,13 @@ def test_a_drawn_rope_stays_and_leaves_the_outline_beside_it_to_the_network() ->
     assert errors[1] - errors[0] < 0.25 * (errors[2] - errors[0])
 
 
+def test_a_drawn_outline_stays_also_if_its_inside_is_not_quite_certain() -> None:
+    image, disc = draw_disc(120, 160)
+    values = (np.roll(disc, 3, axis=1) > 0.5) * np.uint8(255)
+    values[::2, ::2] = np.minimum(values[::2, ::2], 250)  # as where the tracker is almost sure
+    np.testing.assert_array_equal(refine(image, values).mask(), values > 127)
+
+
 def test_a_steep_and_certain_map_is_aligned_too() -> None:
     image, disc = draw_disc(120, 160)
     steep = cv2.blur(probability_to_uint8(np.roll(disc, 3, axis=1)), (2, 2))

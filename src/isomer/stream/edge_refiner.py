@@ -259,7 +259,7 @@ def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
     # A rope has no steps where it crosses the soft outline of its holder.
     is_line = cv2.dilate(cv2.dilate(is_drawn, _LINE, iterations=8) & (values == 255) & (bodies < 224), _NEIGHBORS)
     alpha = np.maximum(alpha, drawn * cv2.resize(is_line, alpha.shape[::-1], interpolation=cv2.INTER_NEAREST))
-    is_drawn &= _find_steps(bodies)
+    is_drawn &= cv2.dilate(bodies, _NEIGHBORS) > 127
     length = np.count_nonzero(is_drawn)
     if not length or length < _MIN_DRAWN * np.count_nonzero(find_outline(values > 127)):
         return alpha
