@@ -21,6 +21,7 @@ class ColorSam:
 
     def __init__(self) -> None:
         self.encoded = 0  # images so far, without the small ones
+        self.sought: list[int] = []  # colors of the objects that it has tracked into an image
 
     def with_own_encoder(self) -> ColorSam:
         return self
@@ -44,6 +45,7 @@ class ColorSam:
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         inside, color = references[0]
+        self.sought.append(color)
         return features._replace(coarse=features.fine == color if color else inside)
 
     def decode_batch(

@@ -32,13 +32,16 @@ def test_a_file_has_a_late_object_wherever_it_is_in_view(color_sam, tmp_path, en
         tmp_path / "clip", lambda n: (max(200, 320 - 6 * (n - entry)) if entry else 200 + n // 3, 3 * n // 4)
     )
     segment_video(tmp_path / "clip", tmp_path / "masks", formats=["masks"], **OPTIONS)
-    masks, work = [cv2.imread(str(path), 0) > 0 for path in sorted((tmp_path / "masks").iterdir())], color_sam.encoded
+    masks = [cv2.imread(str(path), 0) > 0 for path in sorted((tmp_path / "masks").iterdir())]
+    sought, color_sam.sought = color_sam.sought, []
     assert len(masks) == LENGTH
     assert min(mask[truth].mean() for mask, truth in zip(masks, truths, strict=True) if truth.sum() > 1500) > 0.7
     assert not any(mask[:, 120:].any() for mask in masks[: max(entry - 2, 0)])
     streamed = [frame.mask() for frame in Segmenter(**OPTIONS)(iter(open_frames(tmp_path / "clip")))]
     assert streamed[50][truths[50]].mean() < 0.1  # without a second reading
-    assert work < 1.9 * (color_sam.encoded - work)  # one run, and the late object's own frames
+    red, blue = 1, 4
+    assert sought.count(red) == color_sam.sought.count(red) > 0  # the first object is not tracked again
+    assert 0 < sought.count(blue) - color_sam.sought.count(blue) < LENGTH / 6  # and the late one in few frames
 
 
 @pytest.mark.slow
