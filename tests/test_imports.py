@@ -39,7 +39,7 @@ DIRECT_IMPORTS = {
     "stream": {"objects"},
     "pipeline": {"editing", "datasets", "_legacy"},
     "metrics": {"media"},
-    "training": {"synthetic", "metrics", "stream"},
+    "training": {"synthetic", "metrics", "stream", "_legacy"},
     "recipes": {"training", "pipeline"},
     "_legacy": {"results"},
     "evaluate": {"metrics", "datasets"},

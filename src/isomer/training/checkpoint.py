@@ -15,7 +15,7 @@ from isomer.model.config import HeadName
 from isomer.model.network import Isomer
 from isomer.system.files import atomic_path
 from isomer.system.stored_formats import TRAINING_STATE, made_later
-from isomer.training.config import OptimizerConfig, TrainConfig
+from isomer.training.config import PACKAGED, OptimizerConfig, TrainConfig, load_config
 from isomer.training.ema import MovingAverage
 
 # Config values that can change during a run without an effect on its weights.
@@ -54,6 +54,30 @@ def find_head(state: dict[str, Any], path: Path) -> tuple[HeadName, int]:
         head: HeadName = "pyramid" if any(".rungs." in name for name in state["model"]) else "mlp"
         return head, read_head_width(state["model"], path, head)
     except (AttributeError, InputError, KeyError, TypeError) as error:
+        raise _unusable(path) from error
+
+
+def keep_earlier_defaults(config: TrainConfig, state: dict[str, Any], path: Path) -> TrainConfig:
+    """Return the config with which a state goes on; it is the given one, unless an update has changed its file."""
+    stored = _read_config(state, path)
+    # Up to 0.6.0 the optimizer had no name, so in such a run Muon can only come from today's packaged config.
+    if "name" in stored.optimizer.model_fields_set or (config.model.encoder, config.optimizer.name) != (
+        "dinov2",
+        "muon",
+    ):
+        return config
+    from isomer._legacy.training_config import restore_packaged_values
+
+    restored: TrainConfig = restore_packaged_values(config, load_config(PACKAGED / "isomer_dinov2.yaml"), stored)
+    return restored
+
+
+def _read_config(state: dict[str, Any], path: Path) -> TrainConfig:
+    try:
+        return TrainConfig.model_validate_json(state["config"])  # new keys get their defaults
+    except (KeyError, TypeError, ValidationError) as error:
+        if isinstance(error, ValidationError) and error.errors()[0]["type"] == "extra_forbidden":
+            raise made_later(path) from error
         raise _unusable(path) from error
 
 
@@ -106,12 +130,7 @@ class Checkpoint:
     def restore(self, state: dict[str, Any]) -> tuple[int, float]:
         """Restore a state, and return the next step and the best score, -1 if the validation has changed."""
         self.format = state.get(TRAINING_STATE.key, 1)
-        try:
-            before = TrainConfig.model_validate_json(state["config"])  # new keys get their defaults
-        except (KeyError, TypeError, ValidationError) as error:
-            if isinstance(error, ValidationError) and error.errors()[0]["type"] == "extra_forbidden":
-                raise made_later(self.path) from error
-            raise _unusable(self.path) from error
+        before = _read_config(state, self.path)
         if TRAINING_STATE.key not in state and "stored_flow" in before.data.model_fields_set:
             self.format = 2  # the first files of this format have no number
         self._check(before)

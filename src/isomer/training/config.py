@@ -23,6 +23,9 @@ MaskValue = Annotated[int, Field(ge=0, le=255)]
 Positive = Annotated[int, Field(gt=0)]
 SideLength = Annotated[int, Field(ge=32)]
 
+_PACKAGE = Path(str(resources.files("isomer")))
+PACKAGED = next(filter(Path.is_dir, (_PACKAGE / "configs", _PACKAGE.parent.parent / "configs")), _PACKAGE)
+"""Folder of the package's configs; in a checkout it is beside the source folder."""
 _MAX_SIZE = 1 << 18  # maximum number of characters and values in a config, with aliases expanded
 
 
@@ -254,17 +257,15 @@ def load_config(path: str | Path, overrides: Sequence[str] = ()) -> TrainConfig:
 
 
 def _find_config(path: Path) -> Path:
-    """Return a config by its path or name; in a checkout the configs are beside the source folder."""
+    """Return a config by its path or name."""
     if path.exists() or path.suffix or len(path.parts) > 1:
         return path
-    package = Path(str(resources.files("isomer")))
-    folder = next(filter(Path.is_dir, (package / "configs", package.parents[1] / "configs")), package)
-    names = [file.stem for file in sorted(folder.glob("*.yaml"))]
+    names = [file.stem for file in sorted(PACKAGED.glob("*.yaml"))]
     if path.name not in names:
         raise InputError(
             f"{path}: no such config{suggestion(path.name, names)}; give a YAML file or {', '.join(names)}"
         )
-    return folder / f"{path.name}.yaml"
+    return PACKAGED / f"{path.name}.yaml"
 
 
 def _shorten_schedule(content: dict[str, Any], overridden: set[str]) -> None:

@@ -29,7 +29,7 @@ from isomer.training.build import (
     build_samples,
     learning_rate_factor,
 )
-from isomer.training.checkpoint import Checkpoint, find_head, read_state
+from isomer.training.checkpoint import Checkpoint, find_head, keep_earlier_defaults, read_state
 from isomer.training.config import HardwareConfig, LossConfig, TrainConfig
 from isomer.training.ema import MovingAverage
 from isomer.training.interrupt import StopRequest
@@ -71,6 +71,7 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
         fabric.launch()
     torch.manual_seed(config.seed)
     state = read_state(path) if resume else None
+    config = config if state is None else keep_earlier_defaults(config, state, path)
     network = build_model(config.model, None if state is None else find_head(state, path))
     average = MovingAverage(network, config.optimizer.ema)
     if fabric.world_size > 1:

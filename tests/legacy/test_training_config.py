@@ -1,0 +1,25 @@
+"""A stopped training of the packaged config of version 0.6.0 goes on by that config's name."""
+
+from pathlib import Path
+
+import pytest
+
+from isomer.training.checkpoint import keep_earlier_defaults
+from isomer.training.config import load_config
+
+OLD = Path(__file__).with_name("isomer_dinov2_0_6.yaml")
+
+
+@pytest.mark.parametrize(
+    ("first", "later"),
+    [([], []), (["data.real=0.1", "validation=null"], []), ([], ["optimizer.steps=6000", "data.root=moved"])],
+)
+def test_the_name_means_the_file_of_the_version_that_began_the_run(first, later):
+    state = {"config": load_config(OLD, first).model_dump_json(exclude={"optimizer": {"name"}, "model": {"head"}})}
+    resumed = keep_earlier_defaults(load_config("isomer_dinov2", first + later), state, Path("last.pt"))
+    assert resumed.model_dump() == load_config(OLD, first + later).model_dump()
+
+
+def test_a_run_of_this_version_keeps_the_given_config():
+    config = load_config("isomer_dinov2")
+    assert keep_earlier_defaults(config, {"config": load_config(OLD).model_dump_json()}, Path("last.pt")) is config
