@@ -59,6 +59,7 @@ optimizer:
   schedule: trapezoid
   decay: 2000
   ema: 0.998
+  norm_batches: 24
 loss:
   boundary: 4  # or a thin held thing would count for almost nothing
 validation:

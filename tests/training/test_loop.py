@@ -33,7 +33,7 @@ from isomer.training.ema import MovingAverage
 from isomer.training.log import Log
 from isomer.training.loop import train
 from isomer.training.samples import collate
-from isomer.training.validation import Validator
+from isomer.training.validation import Validator, normalize
 
 
 def read_scalars(output: Path, name: str = "loss/total") -> dict[int, float]:
@@ -530,3 +530,18 @@ def test_100_steps_reduce_the_validation_error(config_file: Path) -> None:
     best = load_checkpoint(config.output / "best.safetensors")
     best_scores = Validator(config.validation, config.data.root)(best)
     assert best_scores["J&F"] == pytest.approx(max(scores.values()), abs=2e-3)
+
+
+def test_the_averaged_weights_get_their_own_statistics_of_batch_norm(config_file: Path) -> None:
+    config = load_config(config_file, ["optimizer.steps=3", "optimizer.batch=2", "optimizer.norm_batches=2"])
+    assert train(config)
+    network, samples, inputs = load_checkpoint(config.output / "last.safetensors"), build_samples(config), []
+    layer = network.decode_head.linear_fuse.bn
+    stored = layer.running_mean.clone()
+    layer.register_forward_pre_hook(lambda _, given: inputs.append(given[0].mean((0, 2, 3))))
+    for module in network.modules():
+        module.training = isinstance(module, torch.nn.BatchNorm2d)
+    for first in 2, 4:
+        batch = collate([samples[first], samples[first + 1]])
+        network(normalize(batch.frame, network), normalize(batch.flow, network))
+    torch.testing.assert_close(stored, (inputs[0] + inputs[1]) / 2, atol=1e-4, rtol=1e-3)

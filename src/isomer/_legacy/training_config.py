@@ -7,7 +7,7 @@ from typing import Any
 _CHANGED = {
     "model": "head head_width",
     "data": "cutouts sizes real still drop_motion",
-    "optimizer": "name steps learning_rate encoder_learning_rate decay ema",
+    "optimizer": "name steps learning_rate encoder_learning_rate decay ema norm_batches",
     "loss": "boundary",
     "validation": "every",
 }

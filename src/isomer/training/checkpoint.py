@@ -25,7 +25,7 @@ _CHANGEABLE: dict[str, Any] = {
     "save_every": True,
     "data": {"root", "workers", "cache"},
     "validation": True,
-    "optimizer": {"steps", "decay"},  # see `_check_steps`
+    "optimizer": {"norm_batches", "steps", "decay"},  # for the last two see `_check_steps`
     "hardware": {"accelerator", "devices", "nodes", "threads"},
 }
 

@@ -165,6 +165,9 @@ class OptimizerConfig(_Section):
     clip: Annotated[float, Field(gt=0)] = 2.0  # maximum norm of the gradient
     ema: Fraction = 0.998  # decay of the averaged weights, which are validated and saved; lower in the first steps
     name: Literal["adamw", "muon"] = "adamw"  # `muon` needs fewer steps from random weights
+    # number of recent batches on which the averaged weights get their own statistics of batch norm, for each validation
+    # and at the end; with 0 they have those of the last weights, which fit only at a low learning rate
+    norm_batches: Annotated[int, Field(ge=0)] = 0
 
     @model_validator(mode="after")
     def _check_decay(self) -> OptimizerConfig:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Generic, TypeVar
 
 import torch
@@ -32,6 +32,19 @@ class MovingAverage(Generic[_Module]):
         torch._foreach_lerp_(list(self.model.parameters()), parameters, 1 - decay)
         for name in self._buffers:
             self.model.get_buffer(name).copy_(model.get_buffer(name))
+
+    @torch.no_grad()
+    def fit_batch_norm(self, batches: Iterable[Sequence[Tensor | None]]) -> None:
+        """Give batch norm its mean statistics on some inputs, until the next update.
+
+        PyTorch's `update_bn` takes only one input, and would turn dropout on.
+        """
+        layers = [layer for layer in self.model.modules() if isinstance(layer, nn.BatchNorm2d)]
+        for count, inputs in enumerate(batches, 1):
+            for layer in layers:
+                layer.train().momentum = 1 / count
+            self.model(*inputs)
+        self.model.eval()
 
 
 def train_average(

@@ -7,6 +7,7 @@ import math
 import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, nullcontext
+from itertools import islice
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -30,12 +31,12 @@ from isomer.training.build import (
     learning_rate_factor,
 )
 from isomer.training.checkpoint import Checkpoint, find_head, keep_earlier_defaults, read_state
-from isomer.training.config import HardwareConfig, LossConfig, TrainConfig
+from isomer.training.config import HardwareConfig, LossConfig, OptimizerConfig, TrainConfig
 from isomer.training.ema import MovingAverage
 from isomer.training.interrupt import StopRequest
 from isomer.training.log import Log
 from isomer.training.loss import LINES, SQUARE, heat_map_loss, segmentation_loss
-from isomer.training.samples import Batch
+from isomer.training.samples import Batch, TrainingSamples, collate
 from isomer.training.validation import Validator, normalize
 
 
@@ -125,7 +126,11 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
             log.step(step, losses, norm, optimizer.param_groups[-1]["lr"], step_batches)
 
             is_complete = step + 1 == config.optimizer.steps
-            if validator is not None and (is_complete or (step + 1) % validator.every == 0):
+            is_validated = validator is not None and (is_complete or (step + 1) % validator.every == 0)
+            if fabric.is_global_zero and (is_validated or is_complete):
+                recent = _repeat_batches(samples, config.optimizer, step, fabric.world_size)
+                average.fit_batch_norm(_to_inputs(network, batch) for batch in recent)
+            if validator is not None and is_validated:
                 scores = validator(average.model)
                 log.validation(step, scores, step_batches[-1], average.model)
                 if scores["J&F"] > best:
@@ -186,15 +191,27 @@ def _step_seed(seed: int, step: int, rank: int) -> int:
     return int(np.random.SeedSequence((seed, 2, step, rank)).generate_state(1)[0])
 
 
+def _repeat_batches(samples: TrainingSamples, config: OptimizerConfig, step: int, processes: int) -> Iterator[Batch]:
+    """Yield the first process's part of the `norm_batches` batches up to a step again."""
+    count = min(config.norm_batches, step + 1)
+    for indices in islice(MicroBatches(config, step + 1 - count, 0, processes), count * config.accumulate):
+        yield collate([samples[index] for index in indices])
+
+
+def _to_inputs(network: Isomer, batch: Batch) -> tuple[Tensor, Tensor, Tensor | None]:
+    """Return the frames, flow images and features of a batch as the network takes them."""
+    device = next(network.parameters()).device
+    frame, flow = (normalize(x.to(device, non_blocking=True), network) for x in (batch.frame, batch.flow))
+    return frame, flow, None if batch.features is None else batch.features.to(device, non_blocking=True)
+
+
 def _losses(
     model: Any, network: Isomer, batch: Batch, config: LossConfig, windows: Sequence[tuple[int, int]] = LINES
 ) -> Tensor:
     """Return the two weighted terms of the loss, segmentation and heat maps, float32 [2]."""
-    device = next(network.parameters()).device
-    frame, flow, mask = (x.to(device, non_blocking=True) for x in (batch.frame, batch.flow, batch.mask))
+    logits, heat_maps = model.forward_with_heat_maps(*_to_inputs(network, batch))
+    mask = batch.mask.to(logits.device, non_blocking=True)
     known, target = (mask != UNKNOWN).float(), (mask == 255).float()
-    features = None if batch.features is None else batch.features.to(device, non_blocking=True)
-    logits, heat_maps = model.forward_with_heat_maps(normalize(frame, network), normalize(flow, network), features)
     segmentation = segmentation_loss(logits.float(), target, known, config.iou, config.boundary, windows)
     heat = heat_map_loss([heat_map.float() for heat_map in heat_maps], target, known)
     return torch.stack([segmentation, config.heat_map * heat])
