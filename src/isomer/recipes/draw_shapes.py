@@ -3,12 +3,13 @@
     python -m isomer.recipes.draw_shapes BACKGROUNDS OUT [--count N]
 
 In photographs, plain areas are walls and furniture. Without these pictures a network learns that nothing plain is an
-object, and misses a ball, a box or a drawing however it moves.
+object, and misses a ball, a box or a chair however it moves.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import product
 from pathlib import Path
 
 import cv2
@@ -22,6 +23,7 @@ from isomer.synthetic.cutout_images import Cutout
 from isomer.synthetic.scene import Image, Mask
 
 _WIDTH, _HEIGHT = 448, 320  # of the pictures, in pixels
+_FURNITURE = 0.4  # fraction of the pictures; no labelled photograph has any as its subject
 _MIN_CONTRAST = 40  # between the mean colors of a shape and of what it covers, in levels of 255
 
 
@@ -31,11 +33,33 @@ def draw_cutout(rng: np.random.Generator, photographs: Sequence[Path]) -> Cutout
         image = np.asarray(cv2.resize(read_image(photographs[int(rng.integers(len(photographs)))]), (_WIDTH, _HEIGHT)))
     else:
         image = _draw_surface(rng, plain=0.3, grainy=0.5)
-    mask = _draw_outline(rng)
-    is_inside, surface = mask > 0, image
+    light = _draw_furniture(rng) if rng.random() < _FURNITURE else _draw_outline(rng)
+    is_inside, surface = light > 0, image
     while np.abs(surface[is_inside].mean(0) - image[is_inside].mean(0)).max() < _MIN_CONTRAST:
-        surface = _draw_surface(rng, plain=0.7, grainy=0.15)
-    return Cutout(np.where(is_inside[..., None], surface, image), mask)
+        surface = (_draw_surface(rng, plain=0.7, grainy=0.15) * (light[..., None] / 255)).astype(np.uint8)
+    return Cutout(np.where(is_inside[..., None], surface, image), is_inside * np.uint8(255))
+
+
+def _draw_furniture(rng: np.random.Generator) -> Image:
+    """Return the brightness of a chair or a table from any side; 0 is the background."""
+    leg, board, floor, back = rng.uniform((0.05, 0.1, -2.2, 1.4), (0.14, 0.5, -1.4, 2.8))
+    # Each part is a box, as its limits across, in depth and in height. Later ones are drawn over earlier ones.
+    parts = [((x - leg, x + leg), (y - leg, y + leg), (floor, 0)) for x, y in product((-0.85, 0.85), repeat=2)]
+    if rng.random() < 0.4:  # a column on a cross
+        thin, foot = (-leg, leg), (floor, floor + 2 * leg)
+        parts = [((-1.2, 1.2), thin, foot), (thin, (-1.2, 1.2), foot), (thin, thin, (floor, 0))]
+    parts.append(((-1, 1), (-1, 1), (0, board)))
+    if rng.random() < 0.8:
+        parts.append(((-1, 1), (1 - board, 1), (board, back)))
+    turn, tilt = rng.uniform(0, 2 * np.pi), rng.uniform(0.1, 0.5)
+    view = np.array([[np.cos(turn), tilt * np.sin(turn)], [-np.sin(turn), tilt * np.cos(turn)], [0, -1]])
+    center, scale = np.array([_WIDTH * rng.uniform(0.25, 0.75), _HEIGHT * 0.52]), _HEIGHT * rng.uniform(0.08, 0.14)
+    light = np.zeros((_HEIGHT, _WIDTH), np.uint8)
+    for limits in parts:
+        corners = (center + scale * np.array(list(product(*limits))) @ view).astype(np.int32)
+        cv2.fillConvexPoly(light, cv2.convexHull(corners), int(rng.integers(120, 220)))
+        cv2.fillConvexPoly(light, cv2.convexHull(corners[1::2].copy()), 255)  # its top
+    return light
 
 
 def _draw_outline(rng: np.random.Generator) -> Mask:

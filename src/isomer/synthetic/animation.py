@@ -18,6 +18,7 @@ _COARSE = 4  # pixels per cell of a field
 # Prominence from which an object at rest is a main one beside others that move.
 _NEAR: dict[Kind, float] = {"person": 0.09, "animal": 0.09, "vehicle": 0.25, "thing": 0.2}
 _SPECK = 5 / _NEAR["person"]  # a person at rest is a main object beside moving ones of a fifth of the prominence
+_IN_STEP = 0.6  # fraction of the further moving objects that keep pace with another, as cars on a road do
 _DRAGGING = 0.35  # fraction of the moving animals and vehicles with which hands, a blanket, water or dust move
 _MIN_PROMINENCE = 0.008  # below it, it is unknown whether an object at rest is the main one
 
@@ -28,7 +29,7 @@ def choose_moving(rng: np.random.Generator, composition: Composition) -> set[int
     if composition.lead is None or rng.random() < (0.4 if count == 1 else 0.1):
         return set()
     moving = {composition.lead if rng.random() < 0.75 else int(rng.integers(count))}
-    while rng.random() < 0.2:
+    while rng.random() < 0.3:
         moving.add(int(rng.integers(count)))
     return moving
 
@@ -76,6 +77,7 @@ class _Animator:
         self.grid = np.asarray(cv2.resize(self.pixels, (width // _COARSE, height // _COARSE)), np.float32)
         self.is_camera_fixed = rng.random() < 0.25 or composition.is_screen
         self.pan = self.draw_shift(0.008, 0.4) * (not self.is_camera_fixed)
+        self.shift: _Field | None = None  # of the last object that moves
 
     def render(self, moving: Collection[int]) -> Image:
         rng, composition = self.rng, self.composition
@@ -168,6 +170,7 @@ class _Animator:
         shift = self.draw_shift(0.009, 0.5)
         if rng.random() < 0.4 and not self.is_camera_fixed:  # the camera follows it
             shift = 0.2 * shift - self.pan * np.float32(rng.uniform(0.7, 1.2))
+        shift = self.shift = self.shift if self.shift is not None and rng.random() < _IN_STEP else shift
         field = shift + self.turn(center, 0.025, 0.015)
         if kind in ("person", "animal") or rng.random() < 0.2:
             nodes = int(np.clip(3 * max(self.size) / extent, 3, 20))
