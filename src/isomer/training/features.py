@@ -27,7 +27,7 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
     if path:
         with suppress(OSError, ValueError, EOFError):
             return np.asarray(np.load(path), np.float16)
-    features = compute_features(_load_dinov2(), frame).astype(np.float16)
+    features = compute_features(_load_dinov2(width, height), frame).astype(np.float16)
     if path:
         with report_write_errors(path), atomic_path(path) as temporary, temporary.open("wb") as file:
             np.save(file, features)
@@ -35,5 +35,6 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
 
 
 @cache
-def _load_dinov2() -> NetworkFunction:
+def _load_dinov2(width: int, height: int) -> NetworkFunction:
+    """Return a network for one size. A single one keeps only a few sizes compiled, and would load them in turn."""
     return load_network("dinov2", Runtime(device="cpu"), threads=1)
