@@ -33,7 +33,7 @@ def short_interval(monkeypatch):
 
 
 def render(last_with_bag, length):
-    """Somebody brings a bag and sits down with it; no vote shows the bag, and then it does not move either."""
+    """Somebody brings a bag and sits down with it. As a held thing, it might not be found again after a restart."""
     walker = MovingBox(RED, (60, 100), lambda n: (20 + 2 * min(n, 50), 50))
     bag = MovingBox(BLUE, (36, 24), lambda n: (80 + 2 * min(n, 50), 70) if n <= last_with_bag else None)
     return [frame for frame, _ in render_boxes([walker, bag], length)]
@@ -46,7 +46,7 @@ def write_images(folder, frames):
 
 
 def create_stream():
-    return Segmenter(backend=RedBackend(), tracking=448, detail=0, size=128)._stream
+    return Segmenter(backend=ColorBackend(), tracking=448, detail=0, size=128)._stream
 
 
 @pytest.mark.heavy

@@ -11,7 +11,9 @@ import pytest
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
 from isomer.model.checkpoint import load_checkpoint, save_model  # noqa: E402
+from isomer.model.config import IsomerConfig  # noqa: E402
 from isomer.model.encoders.frozen import FrozenDinov2  # noqa: E402
+from isomer.model.network import Isomer  # noqa: E402
 from isomer.model.onnx_tensors import read_onnx_tensors  # noqa: E402
 from isomer.model.zoo import create_model  # noqa: E402
 from isomer.networks.dinov2 import Dinov2  # noqa: E402
@@ -41,6 +43,16 @@ def test_features_are_those_of_the_graph_in_the_package() -> None:
 
 def test_the_default_model_has_one_architecture_with_and_without_its_weights() -> None:
     assert create_model("isomer_dinov2", pretrained=False).config == create_model("isomer_dinov2").config
+
+
+@torch.no_grad()
+@pytest.mark.parametrize("pretrained", [False, True])
+def test_the_default_model_loads_a_state_dict_of_its_earlier_architecture(pretrained: bool, tmp_path: Path) -> None:
+    earlier, (frame, flow) = Isomer(IsomerConfig("dinov2", head_width=32)).eval(), torch.rand(2, 1, 3, 64, 96)
+    model = create_model("isomer_dinov2", pretrained)
+    model.load_state_dict(earlier.state_dict())
+    save_model(model, tmp_path / "model.safetensors")
+    assert torch.equal(load_checkpoint(tmp_path / "model.safetensors")(frame, flow), earlier(frame, flow))
 
 
 @torch.no_grad()

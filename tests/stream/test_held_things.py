@@ -1,4 +1,4 @@
-"""Which objects the tracker takes beside those that the votes plainly show, with stand-ins that know boxes by color."""
+"""Held things, and further objects that need a second sign, with stand-ins that know boxes by color."""
 
 import json
 import warnings
@@ -10,19 +10,20 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter
-from isomer.masks import iou
-from isomer.networks.detector import Detection
+from isomer.masks import iou, touched_regions
 from isomer.objects.tracked_object import FrameTime, TrackedObject, add_object
 from isomer.objects.video_objects import VideoObjects
 from isomer.stream.loop import MapTask
 
 
-class RedBackend(ColorBackend):
-    """Shows only what is red, as the main network shows a player without the racket."""
+class HeldBackend(ColorBackend):
+    """Shows what is red and what touches that, as the main network shows a player with the racket."""
 
     def start(self, frames, flows):
-        maps = super().start(frames, flows)() * (frames.argmax(-1) == 0)
-        return lambda: maps
+        maps = super().start(frames, flows)()
+        is_red = (frames.argmax(-1) == 0) & (maps > 0.5)
+        held = [touched_regions(values > 0.1, red) for values, red in zip(maps, is_red, strict=True)]
+        return lambda: maps * np.array(held)
 
 
 def segment(images, backend, *arguments, **options):
@@ -42,15 +43,17 @@ def measure_kept(frames, truths, object_id):
 
 PLAYER = MovingBox(RED, (60, 100), lambda n: (20 + 2 * n, 50))
 RACKET = MovingBox(BLUE, (36, 24), lambda n: (80 + 2 * n, 70))
+CLUB = MovingBox(BLUE, (50, 5), lambda n: (80 + 2 * n, 70))  # too thin for a candidate, so a dispute has to find it
 
 
-def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(color_sam):
-    images, truths = render([PLAYER, RACKET], 70)
-    frames = segment(images, RedBackend(), 0.5)
+@pytest.mark.parametrize(("thing", "least"), [(RACKET, 0.7), (CLUB, 0.6)], ids=["racket", "club"])
+def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(color_sam, thing, least):
+    images, truths = render([PLAYER, thing], 70)
+    frames = segment(images, HeldBackend(), 0.5)
     assert measure_kept(frames, truths, 2).mean() > 0.9
     for frame, truth in zip(frames[::23], truths[::23], strict=True):
-        assert min(iou(frame.labels == object_id, truth == object_id) for object_id in (1, 2)) > 0.7
-    stream = Segmenter(backend=RedBackend(), tracking=448, detail=0)._stream
+        assert min(iou(frame.labels == object_id, truth == object_id) for object_id in (1, 2)) > least
+    stream = Segmenter(backend=HeldBackend(), tracking=448, detail=0)._stream
     assert list(stream.draw_maps(images, MapTask(has_objects=True)))[-1].holders == {2: 1}
 
 
@@ -66,7 +69,7 @@ def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(colo
 )
 def test_a_thing_goes_with_its_holder_unless_it_is_dropped(color_sam, selection, kept):
     images, truths = render([PLAYER, RACKET], 50)
-    frames = segment(images, RedBackend(), **selection)
+    frames = segment(images, HeldBackend(), **selection)
     assert [n for n in (1, 2) if measure_kept(frames, truths, n).mean() > 0.5] == kept
 
 
@@ -84,17 +87,14 @@ def test_a_stored_thing_keeps_its_holder():
         TrackedObject.from_dict(thing.to_dict() | {"holder": "1"})
 
 
-def test_what_somebody_only_passes_is_not_taken_along(color_sam):
-    images, truths = render([MovingBox(BLUE, (200, 20), lambda n: (30, 150)), PLAYER], 70)
-    assert measure_kept(segment(images, RedBackend()), truths, 1).max() < 0.1
+def test_what_the_votes_leave_out_is_not_taken_along_although_it_moves_with_an_object(color_sam):
+    class RedBackend(ColorBackend):
+        def start(self, frames, flows):
+            maps = super().start(frames, flows)() * (frames.argmax(-1) == 0)
+            return lambda: maps
 
-
-def test_a_shadow_is_not_taken_along(color_sam):
-    images, _ = render([PLAYER], 70)
-    for n, image in enumerate(images):
-        image[150:166, 42 + 2 * n : 58 + 2 * n] //= 2
-    frames = segment(images, RedBackend())
-    assert not any(frame.mask()[156:166].any() for frame in frames)
+    images, truths = render([PLAYER, RACKET], 30)
+    assert measure_kept(segment(images, RedBackend()), truths, 2).max() < 0.2
 
 
 @pytest.mark.heavy
@@ -102,52 +102,9 @@ def test_a_thing_that_is_put_down_ends(color_sam):
     walker = MovingBox(RED, (60, 100), lambda n: (250 - 3 * n // 2, 50))
     bag = MovingBox(BLUE, (30, 30), lambda n: (220 - 3 * min(n, 60) // 2, 20))
     images, truths = render([bag, walker], 165)
-    kept = measure_kept(segment(images, RedBackend()), truths, 1)
+    kept = measure_kept(segment(images, HeldBackend()), truths, 1)
     assert kept[:55].mean() > 0.9
     assert kept[-10:].max() < 0.1
-
-
-@pytest.mark.slow
-def test_a_thing_that_is_thrown_stays_while_it_flies(color_sam):
-    walker = MovingBox(RED, (60, 100), lambda n: (10 + min(n, 60), 50))
-    ball = MovingBox(BLUE, (26, 26), lambda n: (70 + n + max(n - 60, 0), 70))
-    images, truths = render([walker, ball], 135)
-    assert measure_kept(segment(images, RedBackend()), truths, 2).min() > 0.6
-
-
-class TraceBackend(ColorBackend):
-    """Has only a trace of what is not red, as the main network has of a mug."""
-
-    def start(self, frames, flows):
-        maps = super().start(frames, flows)() * np.where(frames.argmax(-1) == 0, 1, np.float32(0.08))
-        return lambda: maps
-
-
-SITTER = MovingBox(RED, (120, 110), lambda n: (90 + n // 3 % 2, 30))
-MUG = MovingBox(BLUE, (36, 44), lambda n: (130, 108))
-
-
-@pytest.mark.heavy
-def test_a_thing_at_rest_in_front_of_somebody_leaves_no_hole(color_sam):
-    images, truths = render([SITTER, MUG], 110)
-    assert measure_kept(segment(images, TraceBackend()), truths, 2).min() > 0.9
-    assert measure_kept(segment(images[:20], TraceBackend(), drop=[2]), truths[:20], 2).max() < 0.2
-
-
-def test_a_gap_that_has_the_colors_of_the_background_stays_open(color_sam):
-    curtain = MovingBox(BLUE, (60, 192), lambda n: (250, 0))
-    images, truths = render([SITTER, MUG, curtain], 20)
-    assert measure_kept(segment(images, TraceBackend()), truths, 2).max() < 0.2
-
-
-@pytest.mark.parametrize(("name", "is_kept"), [("cup", True), ("chair", False)])
-def test_the_detector_tells_a_thing_that_people_hold_from_furniture(color_sam, name, is_kept):
-    images, truths = render([SITTER, MUG], 20)
-    segmenter = Segmenter(backend=RedBackend(), tracking=448, detail=0)
-    segmenter._stream._networks.detect = lambda _: [Detection((130 / 320, 108 / 192, 36 / 320, 44 / 192), {name: 1})]
-    *_, last = segmenter._stream.draw_maps(images, MapTask(has_objects=True))
-    assert (last.values[truths[-1] == 2].mean() > 200) == is_kept
-    assert (last.names, last.holders) == (({2: "cup"}, {2: 1}) if is_kept else ({}, {}))
 
 
 @pytest.mark.heavy
@@ -172,16 +129,16 @@ def test_a_guest_who_is_suddenly_there_and_sits_still_is_kept(color_sam):
 @pytest.mark.heavy
 @pytest.mark.parametrize(
     ("size", "step", "vote", "is_kept"),
-    [((36, 40), 0, 0.95, False), ((36, 40), 1, 0.95, True), ((80, 90), 0, 0.95, True), ((36, 40), 0, 1, True)],
-    ids=["portrait", "stirs", "large", "certain"],
+    [((36, 40), 0, 0.85, False), ((100, 110), 0, 0.85, False), ((36, 40), 1, 0.85, True), ((36, 40), 0, 1, True)],
+    ids=["portrait", "large picture", "stirs", "certain"],
 )
-def test_only_a_small_doubtful_thing_that_is_as_still_as_a_picture_is_left_out(color_sam, size, step, vote, is_kept):
+def test_only_a_doubtful_object_that_is_as_still_as_a_picture_is_left_out(color_sam, size, step, vote, is_kept):
     class Doubting(ColorBackend):
         def start(self, frames, flows):
-            maps = np.minimum(super().start(frames, flows)(), np.float32(vote))
+            maps = super().start(frames, flows)() * np.where(frames.argmax(-1) == 2, np.float32(vote), 1)
             return lambda: maps
 
-    boxes = [MovingBox(RED, (80, 100), lambda n: (30 + n, 40)), MovingBox(BLUE, size, lambda n: (220, 40 + step * n))]
+    boxes = [MovingBox(RED, (80, 100), lambda n: (30 + n, 40)), MovingBox(BLUE, size, lambda n: (200, 40 + step * n))]
     images, truths = render(boxes, 14)
     assert set(measure_kept(segment(images, Doubting()), truths, 2) > 0.5) == {is_kept}
 

@@ -181,20 +181,6 @@ def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(col
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize(("left", "is_kept"), [(70, True), (215, False)])
-def test_weak_votes_keep_a_moving_thing_only_in_front_of_an_object(color_sam, left, is_kept):
-    def show_little_of_it(number, values):
-        rows, columns = np.divide(values.shape, (192, 320))
-        top = 130 if number < 3 else 80
-        values[int(top * rows) : int(130 * rows), int(left * columns) : int((left + 105) * columns)] = 0
-
-    boxes = [MovingBox(RED, (150, 140), lambda n: (40, 16)), MovingBox(BLUE, (70, 60), lambda n: (left + n // 2, 70))]
-    images, truths = render(boxes, 48)
-    frames = create_segmenter(ErringBackend(show_little_of_it))(images)
-    assert {frame.mask()[truth == 2].mean() > 0.8 for frame, truth in zip(frames, truths, strict=True)} == {is_kept}
-
-
-@pytest.mark.heavy
 def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
     def show_it_alone(_, values):
         values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5

@@ -68,7 +68,7 @@ def _segment_clip(name: str, device: str = "auto") -> NDArray[np.uint8]:
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         # The tracker would hide the errors of the network, which is what the backends run in different ways.
         formats = ["overlay", "probabilities"]
-        summary = segment_video(_CLIP, folder, formats=formats, backend=name, device=device, tracking=0)
+        summary = segment_video(_CLIP, folder, formats=formats, backend=name, device=device, tracking=0, smoothing=3)
         return np.stack([read_gray(file) for file in sorted(summary.outputs[1].iterdir())])
 
 

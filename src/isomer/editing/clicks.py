@@ -30,7 +30,6 @@ from isomer.objects.geometry import (
 )
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp, prefer_large
-from isomer.objects.tracking.sticks import extend_stick
 from isomer.objects.tracking.wholes import Proposals, Whole, select_fitting, select_likely
 
 _TOUCH = 4  # distance in pixels within which a point or a mask touches a mask
@@ -151,15 +150,10 @@ class ClickReader:
         )
 
     def _sharpen(self, prompt: Prompt, target: Candidate) -> Logits:
-        """Return the logits of a target. One that the close-up cuts off is outlined again, and a stick is extended."""
-        close_up = self._look(prompt.position, draw_points(prompt.add or prompt.remove, self._shape))
-        logits, shown = target.logits, self.layers.mask
-        if not prompt.add:
-            return logits
-        if close_up.cuts_off(target.mask):
-            logits = self._tracker.close_up(prompt.position, target.mask).outline(np.clip(logits, -4, 4))
-        is_missing = not shown[cell_at(prompt.add[0], self._shape)]
-        return extend_stick(self._tracker, prompt.position, logits, shown) if is_missing else logits
+        """Return the logits of a target; an added one that the close-up cuts off is outlined again."""
+        if prompt.add and self._look(prompt.position, draw_points(prompt.add, self._shape)).cuts_off(target.mask):
+            return self._tracker.close_up(prompt.position, target.mask).outline(np.clip(target.logits, -4, 4))
+        return target.logits
 
     def _identify(self, prompt: Prompt, mask: Mask) -> Prompt:
         """Return the prompt of a target with an ID: that of the object which it is or completes, or a new one."""

@@ -8,29 +8,27 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.backdrop import max_channel
 from isomer.masks import Mask
 
 _DISK = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (5, 5))  # does not fit into a thin line
 _NEIGHBORS = np.ones((3, 3), np.uint8)
-MIN_CONTRAST = 12
-"""Levels from which on a ridge is more than noise."""
+_MIN_CONTRAST = 12  # levels from which on a ridge is more than noise
 _NOISE_FACTOR = 3  # contrast of a moving ridge, as a multiple of the usual difference to the backdrop
 _NEWNESS = 1.3  # the same, as a multiple of the contrast of the backdrop's ridges in its place
 
 
-def measure_ridges(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
+def _measure_ridges(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
     """Return the contrast of the ridges in an RGB image, in levels."""
     bright, dark = (cv2.morphologyEx(image, kind, _DISK) for kind in (cv2.MORPH_TOPHAT, cv2.MORPH_BLACKHAT))
-    return np.asarray(max_channel(cv2.max(bright, dark)), np.uint8)
+    return np.asarray(_max_channel(cv2.max(bright, dark)), np.uint8)
 
 
 def find_moving_ridges(image: NDArray[np.uint8], backdrops: Sequence[NDArray[np.uint8]], inside: Mask) -> Mask:
     """Return the ridges that three aligned frames lack, given the mask of the objects."""
-    difference = _take_rank([max_channel(cv2.absdiff(image, other)) for other in backdrops], len(backdrops) - 3)
-    limit, ridge = max(MIN_CONTRAST, _NOISE_FACTOR * np.median(difference[~inside])), measure_ridges(image)
+    difference = _take_rank([_max_channel(cv2.absdiff(image, other)) for other in backdrops], len(backdrops) - 3)
+    limit, ridge = max(_MIN_CONTRAST, _NOISE_FACTOR * np.median(difference[~inside])), _measure_ridges(image)
     # Parallax moves the backdrop's own lines by a pixel.
-    behind = _take_rank([cv2.dilate(measure_ridges(other), _NEIGHBORS) for other in backdrops], 1)
+    behind = _take_rank([cv2.dilate(_measure_ridges(other), _NEIGHBORS) for other in backdrops], 1)
     return np.asarray((difference > limit) & (ridge > limit) & (ridge > _NEWNESS * behind))
 
 
@@ -42,3 +40,8 @@ def _take_rank(planes: Sequence[cv2.typing.MatLike], rank: int) -> cv2.typing.Ma
             pair = ordered[first], ordered[other]
             ordered[first], ordered[other] = cv2.min(*pair), cv2.max(*pair)
     return ordered[rank]
+
+
+def _max_channel(image: cv2.typing.MatLike) -> cv2.typing.MatLike:
+    red, green, blue = cv2.split(image)
+    return cv2.max(cv2.max(red, green), blue)

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import torch.nn.functional as F
 from torch import Tensor, nn
 
-from isomer.model.config import IsomerConfig
+from isomer.model.config import HeadName, IsomerConfig
 from isomer.model.encoders import ENCODERS, Encoder
 from isomer.model.encoders.frozen import FrozenDinov2, SmallFlowEncoder
 from isomer.model.fusion import CST, SGST, Projection, RepeatedSGST, Vanilla
@@ -52,10 +54,18 @@ class Isomer(nn.Module):
         stages = [create(fusion, channels[stage], stage) for stage, fusion in enumerate(_FUSIONS[config.fusion])]
         # Not a list, for the names in published checkpoints.
         self.fusion_module0, self.fusion_module1, self.fusion_module2, self.fusion_module3 = stages
-        self.decode_head = (Head if config.head == "mlp" else PyramidHead)(channels, config.head_width)
+        self.decode_head = self._create_head()
         if is_narrow:
             self.decode_head.enlarge_logits()
         narrow(self, config.hidden)
+
+    def _replace_head(self, head: HeadName, width: int) -> None:
+        """Give the network another head, with random weights."""
+        self.config = replace(self.config, head=head, head_width=width)
+        self.decode_head = self._create_head().to(next(self.decode_head.parameters())).train(self.training)
+
+    def _create_head(self) -> Head | PyramidHead:
+        return (Head if self.config.head == "mlp" else PyramidHead)(self.backbone_x.channels, self.config.head_width)
 
     def forward(self, frame: Tensor, flow: Tensor, features: Tensor | None = None) -> Tensor:
         """Return logits [B, 1, H, W] for a frame and its flow image, both [B, 3, H, W], normalized, any H, W.

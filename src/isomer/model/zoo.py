@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -10,7 +11,7 @@ from isomer.errors import InputError, require, suggestion
 from isomer.model import weights
 from isomer.model.card import read_card
 from isomer.model.config import FusionName, IsomerConfig
-from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
+from isomer.weights import BUNDLED_WEIGHTS, DEFAULT_MODEL, NETWORKS
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
@@ -19,7 +20,7 @@ _MODELS: dict[str, IsomerConfig] = {
     "isomer_mobilenet_v2": IsomerConfig("mobilenet_v2"),
     "isomer_efficientnet_lite0": IsomerConfig("efficientnet_lite0"),
     "isomer_efficientnet_lite2": IsomerConfig("efficientnet_lite2"),
-    "isomer_dinov2": IsomerConfig("dinov2", head_width=32),
+    "isomer_dinov2": IsomerConfig("dinov2", head_width=64, head="pyramid"),
     "isomer_mit_b0": IsomerConfig("mit_b0", head_width=64),
     "isomer_swin_tiny": IsomerConfig("swin_tiny", head_width=192),
 }
@@ -77,7 +78,7 @@ def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: Fusi
             from isomer.model.network import Isomer
 
             config = _MODELS[name]
-            return Isomer(replace(config, fusion=fusion or config.fusion)).eval()
+            return _accept_earlier_head(Isomer(replace(config, fusion=fusion or config.fusion)).eval(), name)
         if not has_weights(name):
             raise InputError(f"{_no_weights(name)}; give a path to weights, or pretrained=False for random ones")
     elif weights.find_graph(name):
@@ -94,7 +95,19 @@ def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: Fusi
             f"{name}: its weights have the fusion '{model.config.fusion}', not '{fusion}'; "
             "leave the fusion out, or ask for a model by name with pretrained=False"
         )
+    return _accept_earlier_head(model, name)
+
+
+def _accept_earlier_head(model: Isomer, name: str) -> Isomer:
+    """Let the default model load a `state_dict` that was saved from it when it had another head."""
+    if name == DEFAULT_MODEL:
+        model.register_load_state_dict_pre_hook(_fit_head)  # type: ignore[no-untyped-call]
     return model
+
+
+def _fit_head(model: Isomer, state: Mapping[str, object], prefix: str, *_: object) -> None:
+    if f"{prefix}decode_head.linear_fuse.conv.weight" in state and model.config.head != "mlp":
+        model._replace_head("mlp", 32)
 
 
 def _no_weights(name: str) -> str:

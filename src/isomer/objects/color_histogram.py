@@ -19,14 +19,11 @@ ColorHistogram = NDArray[np.float32]
 """Fraction of pixels with each color, float32 [COLOR_COUNT]; the sum is 1."""
 
 
-def quantize_colors(image: NDArray[np.uint8], shape: tuple[int, ...], *, is_rough: bool = False) -> ColorIndices:
-    """Return the color indices of an RGB image [H, W, 3] after resizing it to `shape`, (height, width).
-
-    Rough ones are of YCbCr: for its first conversion to Lab, OpenCV takes a tenth of a second to fill a table.
-    """
+def quantize_colors(image: NDArray[np.uint8], shape: tuple[int, ...]) -> ColorIndices:
+    """Return the color indices of an RGB image [H, W, 3] after resizing it to `shape`, (height, width)."""
     height, width = shape
     small = cv2.resize(image, (width, height), interpolation=cv2.INTER_AREA)
-    lightness, *axes = cv2.split(cv2.cvtColor(small, cv2.COLOR_RGB2YCrCb if is_rough else cv2.COLOR_RGB2Lab))
+    lightness, *axes = cv2.split(cv2.cvtColor(small, cv2.COLOR_RGB2Lab))
     indices = (lightness // (256 // _SHAPE[0])).astype(np.uint16)
     for axis, count in zip(axes, _SHAPE[1:], strict=True):
         chroma = np.clip(axis.astype(np.int16) - 128, -_MAX_CHROMA, _MAX_CHROMA - 1)

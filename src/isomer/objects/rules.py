@@ -52,8 +52,6 @@ class TrackingRules:
     lost_support: float = 0.15
     # support from which on the outline in a detector's box is taken; the box of a pet often has its owner too
     box_support: float = 0.8
-    # support from which on a thing begins that moves in front of another object
-    held_support: float = 0.3
     # area from which on a region that no object explains may become one, and from which on it may in a few frames
     # only; both as fractions of the area of all objects
     min_area: float = 0.04
@@ -66,12 +64,8 @@ class TrackingRules:
     near_area: float = 0.08
     # number of main objects, and of bystanders, at one time
     max_objects: int = 6
-    # number of things at one time that they hold, and the area of what moves beside them from which on such things are
-    # sought, as a fraction of their own
+    # number of things at one time that they hold
     max_things: int = 3
-    min_loose_area: float = 0.025
-    # frames between two searches for such things, at most
-    max_search_interval: int = 192
     # number of bystanders at one time that are to be hidden
     max_hidden: int = 24
     # disagreement of two frames' masks that is a gap of 1: the diameter of a disk as a fraction of the diagonal, or an

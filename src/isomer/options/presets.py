@@ -31,12 +31,12 @@ class QualityPreset:
     appearance: int = 0
     tracking: int = 448
     _: KW_ONLY  # no option sets the others
-    seeks_objects: bool = False  # whether the detector helps the tracker with first outlines and held things
+    seeks_objects: bool = False  # whether the detector helps the tracker with first outlines
     # weight of detail in the tracker's key frames; up to 0.5 it changes a mask only where SAM 2 is the less sure one
     key_detail: float = 0.0
     memories: int = 1  # number of recent key frames by which the tracker finds an object
     has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
-    has_ropes: bool = False  # whether ropes and leashes are sought
+    has_ropes: bool = False  # whether taut ropes and rods are sought
     max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
 
     @property

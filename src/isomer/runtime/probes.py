@@ -145,7 +145,8 @@ _PROBES: dict[str, Callable[[], Inputs]] = {
     "edges": _edges,
     "edges_tracked": _edges,
     "free_detail": _detail,
-    "isomer_dinov2_fusion": lambda: _main_network() | {"features": _features(4, 6, 768, 1.7)[None]},
+    # With the other sign the network sees nothing, and a map of zeros would hide its errors.
+    "isomer_dinov2_fusion": lambda: _main_network() | {"features": _features(4, 6, 768, -1.7)[None]},
     "isomer_efficientnet_lite0": _main_network,
     "isomer_mobilenet_v2": _main_network,
     "raft_small": _raft,

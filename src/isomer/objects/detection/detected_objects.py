@@ -16,11 +16,6 @@ from isomer.objects.rules import RULES
 ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
 VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
 RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
-PORTABLE = {
-    *("backpack", "umbrella", "handbag", "suitcase", "frisbee", "sports ball", "kite", "baseball bat"),
-    *("baseball glove", "tennis racket", "bottle", "wine glass", "cup", "fork", "knife", "spoon", "banana", "apple"),
-    *("sandwich", "orange", "hot dog", "donut", "remote", "cell phone", "book", "scissors", "hair drier", "toothbrush"),
-}
 LIVING = "person", "animal"
 """Kinds that a video is likely about even if they rest."""
 Being = Sequence[Detection]
@@ -122,12 +117,6 @@ def list_beings(detections: Sequence[Detection]) -> list[Being]:
     items = [item for item in certain if item.name in RIDDEN - ANIMALS]
     beings = sorted((d for d in certain if kind_of(d.name) in LIVING), key=lambda d: -d.box[2] * d.box[3])
     return [[d, *(item for item in items if d.name == "person" and is_ridden(item.box, d.box))] for d in beings]
-
-
-def list_portable(detections: Sequence[Detection]) -> list[Detection]:
-    """Return the certain things of a frame that people carry or ride."""
-    certain = (detection for detection in remove_repetitions(detections) if detection.score >= RULES.certainty)
-    return [detection for detection in certain if detection.name in PORTABLE | (RIDDEN - ANIMALS)]
 
 
 def is_ridden(box: Box, body: Box) -> bool:

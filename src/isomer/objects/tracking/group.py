@@ -5,29 +5,28 @@ A thing is what an object holds, wears or rides. It has a track of its own, with
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from itertools import compress, pairwise
+from statistics import fmean
 
 import numpy as np
 
-from isomer.masks import Logits, Mask, Probability
+from isomer.masks import Logits, Mask, Probability, iou
 from isomer.networks.detector import Detect
 from isomer.objects.detection.detected_objects import is_same_box, list_beings
 from isomer.objects.geometry import box_around, contact, coverage, draw_box, is_covered, subtract
 from isomer.objects.rules import TRACKING
-from isomer.objects.tracking.attached import touches
-from isomer.objects.tracking.disputes import count_settled, find_dispute, outline_again
-from isomer.objects.tracking.evidence import Candidacy, Evidence, decide, is_held_in
+from isomer.objects.tracking.disputes import Dispute
+from isomer.objects.tracking.evidence import Candidacy, Evidence, decide
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
-from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_furniture, find_newcomer, has_new_region
+from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_newcomer, has_new_region
 from isomer.objects.tracking.outline import is_plain, outline_objects, select_shown
-from isomer.objects.tracking.thing_search import ThingSearch
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import WaitingKeys
 
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
-_MAJORITY = 0.75  # fraction of the votes that have to ask for a change of an outline
+_GOOD_FIT = 0.7  # IoU with the votes below which first outlines are drawn in a second frame too
+_POOR_FIT = 0.3  # the same from which on they are better than a shot without any object
 _MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
 
 
@@ -42,11 +41,10 @@ class ObjectGroup:
         tracker: Tracks the objects.
         select: Returns the part of a proposer's map that is about this group.
         in_front: The main objects, if these are the bystanders; their pixels begin no object here.
-        detect: Finds people and animals for first outlines, and what they hold; None for no detector.
+        detect: Finds people and animals for first outlines; None for no detector.
         max_objects: Number of objects at one time that the votes may begin.
         saves_time: Whether to skip the finer close-up for a candidate that SAM 2 and the votes draw alike.
         is_generous: Whether later candidates get the full close-up at once; otherwise they first pass on small ones.
-        seeks_leashes: Whether slack leashes are among the things that the objects hold.
 
     Attributes:
         tracker: The same tracker.
@@ -65,7 +63,6 @@ class ObjectGroup:
         max_objects: int = TRACKING.max_objects,
         saves_time: bool = False,
         is_generous: bool = True,
-        seeks_leashes: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.is_overfull, self.prompted = False, set[int]()
@@ -77,7 +74,6 @@ class ObjectGroup:
         self._is_chosen = False  # whether the shot has had an object
         self._next_try = 0  # position that the newest key frame must reach before a small region is tried again
         self._next_correction = 0  # the same before an outline is corrected again
-        self._thing_search = ThingSearch(self._waiting, detect, seeks_leashes)
 
     @property
     def is_searching(self) -> bool:
@@ -102,11 +98,9 @@ class ObjectGroup:
         if not self.tracks or is_end or not self._agrees_with_votes():
             # The first choice lasts, so all its regular key frames vote.
             self.votes.collect(TRACKING.vote_interval if self._is_chosen else TRACKING.key_distance)
-            self._end([track for track in self.tracks if not track.holder])
+            self._end_refused()
             self._begin_newcomers(is_end)
-        self._end([track for track in self.tracks if track.holder])
         if not self._in_front:
-            self._begin_things()
             self._correct_outlines()
         self._is_chosen |= bool(self.tracks)
 
@@ -142,12 +136,10 @@ class ObjectGroup:
         oldest.logits, oldest.memories = oldest.logits | track.logits, oldest.memories | track.memories
         return oldest
 
-    def gather(self, track: Track, candidate: Candidacy | None = None, rivals: Sequence[Track] = ()) -> Evidence:
+    def gather(self, track: Track, candidate: Candidacy | None = None) -> Evidence:
         """Return the evidence for an object, or for a candidate."""
         others = [other for other in self.tracks if other is not track]
-        return Evidence(
-            self._waiting, track, others, self._in_front.tracks if self._in_front else (), candidate, rivals
-        )
+        return Evidence(self._waiting, track, others, self._in_front.tracks if self._in_front else (), candidate)
 
     def forget_before(self, position: int) -> None:
         """Free what it has of earlier frames."""
@@ -170,22 +162,21 @@ class ObjectGroup:
 
     def _agrees_with_votes(self) -> bool:
         """Whether the votes so far support all objects and show nothing else."""
-        is_kept = (decide(self.gather(track)) for track in self.tracks if not track.holder)
+        is_kept = (decide(self.gather(track)) for track in self.tracks)
         is_new = (has_new_region(shown, self._unite(n)) for n, shown in self._waiting.read_votes().items())
         return all(is_kept) and not any(is_new)
 
-    def _end(self, tracks: Sequence[Track]) -> None:
+    def _end_refused(self) -> None:
         """End the objects that `decide` refuses. Each keeps its masks up to the last vote that shows it."""
-        for evidence in map(self.gather, tracks):
+        for evidence in map(self.gather, self.tracks):
             if not decide(evidence):
                 evidence.track.keep_until(evidence.last_supported)
         self.tracks = [track for track in self.tracks if track.logits]
 
     def _begin_newcomers(self, is_end: bool) -> None:
         """Outline what the votes show and no object explains, and keep what passes."""
-        if not (self._is_chosen or self._in_front or (is_end and self.votes.keys[0] == 0)):
-            for position in self.votes.positions:
-                self._refuse(position, find_furniture(self._waiting, position))
+        if is_last_chance := is_end and not (self._is_chosen or self._in_front):
+            self._refused.clear()
         for _ in range(_ROUNDS):
             shown = self._waiting.read_votes()
             if not (newcomer := find_newcomer(shown, {n: self._unite(n) for n in shown}, self._refused)):
@@ -197,7 +188,7 @@ class ObjectGroup:
                 self._needs_votes = True  # somebody who hurries through needs those of more frames
                 self.votes.collect_beside(list(newcomer.sizes)[-1])
             elif self._is_worth_a_try(newcomer):
-                self._try_newcomer(newcomer, needed_votes)
+                self._try_newcomer(newcomer, needed_votes, is_last_chance)
             else:
                 return
 
@@ -221,39 +212,54 @@ class ObjectGroup:
             return True
         return newcomer.is_steady and self.votes.keys[-1] >= self._next_try
 
-    def _try_newcomer(self, newcomer: Newcomer, needed_votes: int) -> None:
-        """Outline the objects of a new region, and track those that have a chance into all key frames that wait."""
+    def _try_newcomer(self, newcomer: Newcomer, needed_votes: int, is_last_chance: bool) -> None:
+        """Outline the objects of a new region, and keep those that pass; at the last chance doubtful ones too."""
         if self._is_chosen:
             self._next_try = self.votes.keys[-1] + TRACKING.retry_interval
         if not (room := self._max_objects - self._count_voted()):
             self.is_overfull = True
             return
-        position, is_bystander = newcomer.clearest, self._in_front is not None
+        is_bystander = self._in_front is not None
         candidacy = Candidacy(newcomer.free, newcomer.total_area, needed_votes, self._is_chosen, is_bystander)
-        outlines, around = self._outline(position, newcomer.total_area)
+        position, *others = newcomer.rank_frames()
+        tracks = self._propose(position, candidacy, room)
+        if others and not (self._is_chosen or is_bystander) and self._measure_fit(tracks) < _GOOD_FIT:
+            tracks = max(tracks, self._propose(others[0], candidacy, room), key=self._measure_fit)
+        is_kept = False
+        # Each is judged beside those that have passed, so the doubtful ones come last.
+        for track in sorted(tracks, key=lambda track: self.gather(track, candidacy).doubt):
+            if self._passes(track, candidacy):
+                self._add_voted(track)
+                is_kept = True
+        if is_kept:
+            return
+        if is_last_chance and not self.tracks and self._measure_fit(tracks) > _POOR_FIT:
+            for track in tracks:
+                self._add_voted(track)
+        else:
+            self._refused |= {n: self._refused.get(n, False) | core for n, core in newcomer.cores.items()}
+
+    def _propose(self, position: int, candidacy: Candidacy, room: int) -> list[Track]:
+        """Outline candidates in the frame of a vote, and return their tracks through all key frames that wait."""
+        outlines, around = self._outline(position, candidacy.total_area)
         outlines = outlines[:room]
         if self._is_chosen and outlines and not self._is_generous:  # later candidates are mostly refused
             passes = [self._passes(track, candidacy) for track in self._trace_roughly(outlines, position)]
             outlines = list(compress(outlines, passes))
         tracks = [self.tracker.begin(position, logits, around) for logits in outlines]
         self.trace(tracks, position)
-        is_kept = False
-        for track in tracks:  # in turn: one may pass because it is in front of another
-            if self._passes(track, candidacy, tracks):
-                self._add_voted(track, position)
-                is_kept = True
-        if not is_kept:
-            for n, core in newcomer.cores.items():
-                self._refuse(n, core)
+        return tracks
 
-    def _passes(self, track: Track, candidacy: Candidacy, rivals: Sequence[Track] = ()) -> bool:
+    def _measure_fit(self, candidates: Sequence[Track]) -> float:
+        """Return the mean IoU of the votes with the objects and some candidates."""
+        shown, tracks = self._waiting.read_votes(), [*self.tracks, *candidates]
+        return fmean(iou(mask, self.tracker.unite(tracks, n) > 0.5) for n, mask in shown.items() if mask.any())
+
+    def _passes(self, track: Track, candidacy: Candidacy) -> bool:
         """Whether a candidate becomes an object. A late one first loses its masks from before its arrival."""
         if candidacy.is_late and (arrival := self.gather(track).arrival) is not None:
             track.forget(lambda position: position < arrival)
-        return decide(self.gather(track, candidacy, rivals))
-
-    def _refuse(self, position: int, region: Mask) -> None:
-        self._refused[position] = self._refused.get(position, False) | region
+        return decide(self.gather(track, candidacy))
 
     def _outline(self, position: int, total_area: float) -> tuple[list[Logits], Mask]:
         """Return the first outlines of the new objects in the frame of a vote, and the area of their close-up."""
@@ -265,8 +271,7 @@ class ObjectGroup:
         around = np.any([free if self._in_front else shown | drawn, *boxes], 0)
         is_finer = not (self._saves_time and is_plain(tracker.close_up(position, around), free))
         close_up = tracker.close_up(position, around, is_finer=is_finer)
-        image = tracker.frames.image(position) if beings else None
-        return outline_objects(close_up, shown | drawn, free, total_area, beings, image), around
+        return outline_objects(close_up, shown | drawn, free, total_area, beings), around
 
     def _trace_roughly(self, outlines: Sequence[Logits], position: int) -> list[Track]:
         """Return tracks of candidates from small close-ups, which take a quarter of the time."""
@@ -277,18 +282,14 @@ class ObjectGroup:
             self._check_jumps(tracks, source, target)
         return tracks
 
-    def _add_voted(self, track: Track, position: int) -> None:
-        """Add an object that the votes have shown. A small one that borders on another is merged into that."""
+    def _add_voted(self, track: Track) -> None:
+        """Add an object that the votes have shown. A small one that borders on another is a thing of that."""
         masks = track.read_masks(self.votes.positions)
         for whole in (other for other in self.tracks if not other.holder):
             others = whole.read_masks(masks)
             if len(others) == len(masks) and all(_is_attached(masks[n], others[n]) for n in masks):
-                whole.logits |= {
-                    n: np.logaddexp(whole.logits[n], track.logits[n]) for n in track.logits if n in whole.logits
-                }
-                around = self._unite(position) | self._waiting.read_average(position)
-                whole.references = self.tracker.begin(position, whole.logits[position], around).references
-                whole.memories.clear()
+                track.holder = whole
+                self.tracks.append(track)
                 return
         is_late = self._was_missed(track)
         if self.add(track) is track and is_late:
@@ -303,51 +304,43 @@ class ObjectGroup:
         return bool(added.any()) and not _is_attached(added, drawn)
 
     def _correct_outlines(self) -> None:
-        """Correct the outlines that most votes dispute. A first outline is checked before any frame is finished."""
+        """Correct the outlines that the votes dispute. A first outline is checked before any frame is finished."""
         if self.votes.keys[-1] < self._next_correction:
             return
-        for track in (track for track in self.tracks if track.may_hold):
+        for track in [track for track in self.tracks if track.may_hold]:
             for is_missing in (True,) if self._is_generous else (True, False):
                 for _ in range(_ROUNDS):
                     if not self._correct(track, is_missing):
                         break
 
     def _correct(self, track: Track, is_missing: bool) -> bool:
-        """Replace an object's outline by one of another frame, if that settles a dispute; return whether it does."""
-        masks = track.read_masks(self.votes.positions)
-        votes, drawn = {n: self.votes[n] for n in masks}, {n: self._unite(n) for n in masks}
-        dispute = find_dispute(votes, masks, drawn, is_missing=is_missing)
-        if len(dispute) < (needed := max(MIN_NEW_VOTES, _MAJORITY * len(masks))):
+        """Give an object a thing, or an outline without its excess, if that settles a dispute; return whether so."""
+        is_full = sum(other.holder is not None for other in self.tracks) >= TRACKING.max_things
+        if (is_missing and is_full) or not self._find_dispute(track, is_missing).regions:
             return False
-        self._next_correction = self.votes.keys[-1] + TRACKING.retry_interval
-        position, region = list(dispute.items())[len(dispute) // 2]
-        close_up = self.tracker.find_close_up(position, drawn[position] | region)
-        if (logits := outline_again(close_up, track.logits[position], region, is_missing=is_missing)) is None:
+        self.votes.collect(TRACKING.vote_interval)
+        if not (dispute := self._find_dispute(track, is_missing)).is_serious:
             return False
-        rival = Track([close_up.memorize(logits)], {position: logits})
-        self.trace([rival], position)
-        if count_settled(dispute, votes, masks, rival.read_masks(masks)) < needed:
+        self._next_correction, position = self.votes.keys[-1] + TRACKING.retry_interval, dispute.clearest
+        close_up = self.tracker.find_close_up(position, dispute.drawn[position] | dispute.regions[position])
+        if (logits := dispute.outline(close_up, track.logits[position])) is None:
             return False
-        # The frames before the first key frame are finished, so the change begins after it.
-        rival.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
-        track.references, track.memories, track.logits = rival.references, rival.memories, track.logits | rival.logits
+        new = Track([close_up.memorize(logits)], {position: logits}, holder=track if is_missing else None)
+        self.trace([new], position)
+        if not dispute.is_settled_by(new.read_masks(dispute.masks)):
+            return False
+        if is_missing:
+            if not self.gather(new).is_lively:  # then it only lies near
+                return False
+            self.tracks.append(new)
+        else:  # the frames before the first key frame are finished, so the change begins after it
+            new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
+            track.references, track.memories, track.logits = new.references, new.memories, track.logits | new.logits
         return True
 
-    def _begin_things(self) -> None:
-        """Track the candidates for held things into all key frames that wait, and keep those that pass."""
-        if not self._count_room_for_things():
-            return
-        for position, found in self._thing_search.propose(self.tracks):
-            things, misses = found[: self._count_room_for_things()], Counter[Track]()
-            for steps, (source, target) in enumerate(self._walk(position) if things else (), 1):
-                self._step(things, source, target)
-                misses.update(thing for thing in things if not is_held_in(self._waiting, thing, self.tracks, target))
-                tolerated = min(steps // 2, len(self.votes.keys) // 4)
-                things = [thing for thing in things if misses[thing] <= tolerated]  # for speed
-            self.tracks += (thing for thing in things if decide(self.gather(thing, Candidacy({}))))
-
-    def _count_room_for_things(self) -> int:
-        return TRACKING.max_things - sum(track.holder is not None for track in self.tracks)
+    def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
+        masks = track.read_masks(self.votes.positions)
+        return Dispute({n: self.votes[n] for n in masks}, masks, {n: self._unite(n) for n in masks}, is_missing)
 
     def _step(self, tracks: Sequence[Track], source: int, target: int) -> None:
         """Track new objects into a key frame that the others have reached."""
@@ -368,13 +361,11 @@ class ObjectGroup:
     def _may_jump(self, track: Track, source: int, target: int) -> bool:
         """Whether an object may be far from where it was expected.
 
-        It may if a vote shows it there, and no other object has that place. A thing has to touch an object, or fly.
+        It may if a vote shows it there, and no other object has that place. A thing may also if it touches its holder.
         """
         mask = track.logits[target] > 0
-        if track.holder:
-            if touches(mask, self.tracker.unite([other for other in self.tracks if not other.holder], target) > 0.5):
-                return True
-            return source in track.logits and self._waiting.is_flying(target, mask)
+        if track.holder and contact(mask, self.tracker.unite([track.holder], target) > 0.5):
+            return True
         taken = self.tracker.unite([other for other in self.tracks if other is not track], target) > 0.5
         shown = (self.votes[target] > 0.5) & ~taken & ~self._refused.get(target, np.False_)
         return coverage(shown, mask) >= (TRACKING.lost_support if source in track.logits else TRACKING.min_support)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, iou, touched_regions
 from isomer.objects.detection.detected_objects import Being
@@ -25,7 +24,6 @@ from isomer.objects.geometry import (
 )
 from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp
-from isomer.objects.tracking.wheels import open_wheels
 from isomer.objects.tracking.wholes import Proposals, Whole
 
 _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
@@ -67,7 +65,6 @@ def outline_objects(
     free: Mask,
     total_area: float,
     beings: Sequence[Being] = (),
-    image: NDArray[np.uint8] | None = None,
 ) -> list[Logits]:
     """Return the logits of the objects that explain a part of a map.
 
@@ -77,7 +74,6 @@ def outline_objects(
         free: The part of it that no object explains yet.
         total_area: Usual area of all objects in pixels.
         beings: Result of `select_shown`. These come first, and bring what they ride even if the map lacks it.
-        image: RGB image of the frame, by which the wheels of their bicycles are opened; None to leave them filled.
     """
     objects: list[Logits] = []
     min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
@@ -87,12 +83,8 @@ def outline_objects(
             continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
         logits = _redraw(close_up, logits, shown)
         if coverage(free, (logits > 0) & ~taken) > TRACKING.box_support and coverage(taken, logits > 0) < _MAX_TAKEN:
-            items = [outline_box(close_up, item.box) for item in ridden]
-            filled = np.max([logits, *items], 0) > 0
-            if image is not None:
-                items = [open_wheels(close_up, *pair, logits > 0, image) for pair in zip(ridden, items, strict=True)]
-            objects.append(np.max([logits, *items], 0))
-            free, taken = subtract(free, filled), taken | filled
+            objects.append(np.max([logits, *(outline_box(close_up, item.box) for item in ridden)], 0))
+            free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
     for _ in range(TRACKING.max_objects):
         if np.count_nonzero(region := find_core(free, total_area)) <= min_area / 2:
             break
@@ -134,9 +126,7 @@ def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:
         mask = whole.candidate.mask
         return whole.score + iou(mask, region) + _SUPPORT_WEIGHT * coverage(shown, mask)
 
-    redrawn = proposals.redraw_best(candidates)
-    best = max(proposals.rank(candidates) + proposals.rank(redrawn), key=rate).candidate
-    return _merge_alike(best, candidates + redrawn, shown)
+    return _merge_alike(max(proposals.rank(candidates), key=rate).candidate, candidates, shown)
 
 
 def _merge_alike(best: Candidate, candidates: Sequence[Candidate], shown: Mask) -> Logits:

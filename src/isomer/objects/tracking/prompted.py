@@ -13,7 +13,6 @@ from isomer.objects.tracking.close_up import prefer_large
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.snapshots import Snapshot
-from isomer.objects.tracking.sticks import extend_stick
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.wholes import Proposals
 
@@ -71,7 +70,6 @@ class PointedGroup(PromptedGroup):
         logits = Proposals(close_up, area | touched_regions(shown, area), [point]).rank_clicked()[0].candidate.logits
         if (logits > 0).any():  # a small object gets more pixels
             logits = tracker.close_up(0, logits > 0, is_finer=True).outline(np.clip(logits, -4, 4))
-        logits = extend_stick(tracker, 0, logits, np.zeros_like(shown))
         track = tracker.begin(0, logits, logits > 0)
         track.late_start = 0 if self._is_late else None
         return track

@@ -27,7 +27,6 @@ class Track:
         name: What the detector has called it; None for one that only votes or prompts have begun.
         holder: The object that holds, wears or rides it, if it is kept only for that.
         late_start: Position of its first key frame if it was found late: the frames before were finished without it.
-        is_leash: Whether it is a slack leash or rope, which may lie still while its holder moves.
         snapshots: Frames by which it is told from the scenery, if no votes do that.
     """
 
@@ -39,7 +38,6 @@ class Track:
     name: str | None = None
     holder: Track | None = None
     late_start: int | None = None
-    is_leash: bool = False
     snapshots: list[Snapshot] = field(default_factory=list)
     _maps: dict[int, tuple[Logits, Probability]] = field(default_factory=dict, repr=False)
 

@@ -70,9 +70,9 @@ class Proposals:
         fitting = select_fitting(self.candidates, *self._points)
         # A mask of the whole background can have the points too, and would win by its size.
         near = [c for c in fitting if coverage(self._area, self._shrink(c) > 0) > RULES.min_share] or fitting
-        return self.rank(select_fitting(near + self.redraw_best(near), *self._points))
+        return self.rank(select_fitting(near + self._redraw_best(near), *self._points))
 
-    def redraw_best(self, candidates: Iterable[Candidate]) -> list[Candidate]:
+    def _redraw_best(self, candidates: Iterable[Candidate]) -> list[Candidate]:
         """Outline the best candidates again from a box and three points, because a mask from one point is ragged."""
         likely = select_likely(self.rank(candidates), RULES.doubt / 2)  # from a box, any poor mask comes back certain
         masks = (remove_thin(whole.candidate.mask, _SPECK) for whole in likely)

@@ -10,7 +10,7 @@ import numpy as np
 
 from isomer.masks import Mask, Probability, to_probability
 from isomer.networks.dinov2 import Dinov2
-from isomer.objects.detection.detected_objects import ANIMALS, PORTABLE, RIDDEN, VEHICLES
+from isomer.objects.detection.detected_objects import ANIMALS, RIDDEN, VEHICLES
 from isomer.objects.geometry import box_around, contact, coverage, draw_box
 from isomer.synthetic.scene import Image
 from isomer.weights import NETWORKS
@@ -20,6 +20,11 @@ UNKNOWN = "unknown"
 CLASSES = {"near": {"person"}, "person": {"person"}, "animal": ANIMALS, "vehicle": VEHICLES}
 """The detector's names for the main object, by the kind of a file."""
 _FURNITURE = {"dining table", "bed", "couch", "chair", "bench", "sink", "tv", "oven", "refrigerator", "potted plant"}
+_PORTABLE = {
+    *("backpack", "umbrella", "handbag", "suitcase", "frisbee", "sports ball", "kite", "baseball bat"),
+    *("baseball glove", "tennis racket", "bottle", "wine glass", "cup", "fork", "knife", "spoon", "banana", "apple"),
+    *("sandwich", "orange", "hot dog", "donut", "remote", "cell phone", "book", "scissors", "hair drier", "toothbrush"),
+}
 _MOUNTS = RIDDEN | {"cow", "elephant"}
 _MAX_MAIN, _MAX_COMPANIONS = 5, 8  # things in a picture
 
@@ -83,7 +88,7 @@ def find_companions(main: Sequence[DetectedThing], detections: Sequence[Detected
 
 def belongs(name: str, mask: Mask, subject: Mask) -> bool:
     """Whether a thing is held or ridden by the subject, or lies in front of it: enough of its outline borders on it."""
-    needed = 0.04 if name in PORTABLE | _MOUNTS else 0.15 if name == "person" else 0.3
+    needed = 0.04 if name in _PORTABLE | _MOUNTS else 0.15 if name == "person" else 0.3
     return contact(mask & ~subject, subject) > needed if (mask & ~subject).any() else False
 
 
