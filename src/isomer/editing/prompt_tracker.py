@@ -57,7 +57,7 @@ class PromptTracker(KeyFrameTracker):
         self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
         super().__init__(sam, shot, self._preset.tracking)
         refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(TrackedDetail(refiner, preset.key_detail), sam, finds_hair=False)
+        self._filler = Filler(TrackedDetail(refiner, preset.key_detail), sam)
 
     def prepare(self, start: int, read_mask: Callable[[int], Mask]) -> Iterator[None]:
         """Compute the features of a frame around its mask, then those of all of it; yields after each."""

@@ -111,8 +111,9 @@ class Sam2:
         return Features(*self._get_part("encoder", side)({"image": _to_square(image, side)}))
 
     def find_hair(self, features: Features) -> Probability:
-        """Return the probability of hair or fur in each cell of stride 8; it means nothing away from an object."""
-        return to_probability(features.describe_cells() @ self._hair_layer[:-1] + self._hair_layer[-1])
+        """Return the probability of hair or fur in 28 x 28 cells; it means nothing away from an object."""
+        cells = to_probability(features.describe_cells() @ self._hair_layer[:-1] + self._hair_layer[-1])
+        return np.asarray(cv2.resize(cells, (SMALL_SIDE // 8,) * 2, interpolation=cv2.INTER_AREA), np.float32)
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         """Return features in which `decode` finds the object of references and of recent frames, nearest first."""

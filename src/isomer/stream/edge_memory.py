@@ -38,7 +38,9 @@ class Tile(NamedTuple):
 
     def is_at_rest(self, inputs: Image) -> bool:
         """Return whether the result holds for the inputs of another frame's grid."""
-        change = cv2.resize(cv2.absdiff(inputs[self.window], self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
+        if (now := inputs[self.window]).shape != self.inputs.shape:  # the finer grid has become smaller
+            return False
+        change = cv2.resize(cv2.absdiff(now, self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
         return bool((change * _CHANGE_WEIGHTS).max() <= map_memory.RULES.max_tile_change)
 
     def follow(self, inputs: Image) -> NDArray[np.float32]:
@@ -69,16 +71,16 @@ class EdgeMemory:
     """The results of the frame before.
 
     Attributes:
-        tiles: Its tiles, by the side of their grid's cells.
+        tiles: Its tiles, by whether they are those of the finer grid.
     """
 
     def __init__(self) -> None:
-        self.tiles: dict[int, list[Tile]] = {}
+        self.tiles: dict[bool, list[Tile]] = {False: [], True: []}
         self._last: Image | None = None  # gray, the map and alpha: three planes are warped as fast as one
 
     def clear(self) -> None:
         """Forget everything."""
-        self.tiles, self._last = {}, None
+        self.tiles, self._last = {False: [], True: []}, None
 
     def keep(self, inputs: Image, alpha: NDArray[np.float32]) -> None:
         """Keep a grid's RGB and map, [h, w, 4], and its alpha before clipping."""

@@ -1,17 +1,15 @@
 """Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
 
-It runs on a grid of a few pixels per cell, and returns alpha with its slope by luma. Only the soft pixels are computed
-from these, so the time grows with the length of the outline, and hardly with the size of the frame. What it keeps from
-frame to frame is in `edge_memory`.
+It runs on a grid of a few pixels per cell, and in hair once more on a finer one. `edge_pixels` turns the cells into
+pixels, and `edge_memory` has what is kept from frame to frame.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterator, Sequence
-from functools import cache, cached_property, lru_cache
+from functools import cache, cached_property
 from itertools import count, product
-from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
@@ -20,52 +18,38 @@ from numpy.typing import NDArray
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
-from isomer.masks import (
-    Mask,
-    Window,
-    find_outline,
-    join_windows,
-    locate_window,
-    probability_from_uint8,
-)
+from isomer.masks import Mask, Window, find_outline, find_window, join_windows, locate_window, probability_from_uint8
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
-from isomer.media.images.tiles import max_pool
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
-from isomer.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.networks.edges import INPUT_CHANNELS, TILE, TILE_WEIGHTS
 from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 from isomer.stream.cropping import find_part, place_in_frame
 from isomer.stream.edge_memory import CarriedTiles, EdgeMemory, Tile
+from isomer.stream.edge_pixels import Grid, enlarge
 from isomer.stream.haze import clear_haze
 from isomer.system.timing import timed
 
 _GRID = 384  # the first grid has about this many cells squared; a coarser one loses the limbs of small objects
+_HAIR_GRID = 512  # the same for the finer grid in hair
 _MARGIN = 8  # cells between the outline and the border of its tile, at least
 # Tiles per network call. Each size is compiled on its own; a tile takes a fifth less time in the largest.
 _BATCH_SIZES = (8, 2)
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
-_HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
+_MIN_FINE_WEIGHT = 0.25  # the same on the finer grid, which fades into the first one in the margin of its tiles
+_MIN_HAIR = 128  # value of the map of hair from which on an outline gets the finer grid
+_PART_STEP = 32  # the part of a frame that has this grid moves by so many cells, so that its tiles can rest
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
-_BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
-# The tracker's outline runs inside loose hair. Where a second run can take back what is too much, its odds are raised.
+# The tracker's outline runs inside loose hair. Where a second run takes back all that is too much, its odds are raised.
 _HAIR_ODDS = 1.65
 _WITH_HAIR = np.array([round(255 * _HAIR_ODDS * n / (_HAIR_ODDS * n + 255 - n)) for n in range(256)], np.uint8)
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
-
-
-class _Grid(NamedTuple):
-    """The network's result for the cells of a frame, [h, w] each."""
-
-    cell: int  # side of a cell in pixels; the last pixels of the frame that fill none are left out
-    alpha: NDArray[np.float32]  # before it is clipped to [0, 1]
-    slope: NDArray[np.float32]  # of alpha by luma, in `SLOPE_UNIT`
-    is_far: Image  # whether no tile reaches the cell
 
 
 class EdgeRefiner:
@@ -117,12 +101,10 @@ class EdgeRefiner:
                 values = place_in_frame(_cut_out(values, frame, frame.picture), frame.picture, frame)
             with timed("upsample"):
                 return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
-        hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
-        hair = np.asarray(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), np.uint8)
         if (window := find_part(frame.picture, self._window)) is None:
             alpha, is_far = self._estimate(frame.decoded, values, hair, memory)
         else:
-            part, hair = _cut_out(values, frame, window), _cut_out(hair, frame, window)
+            part, hair = _cut_out(values, frame, window), None if hair is None else _cut_out(hair, frame, window)
             alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
             alpha[window], is_far_in_part = self._estimate(frame.decoded.crop(window), part, hair, memory)
             is_far[window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
@@ -139,58 +121,76 @@ class EdgeRefiner:
     def _network(self) -> NetworkFunction:
         return (_load_once if self._keeps_network else _load)(self._runtime, self._is_tracked)
 
-    def _estimate(self, image: DecodedImage, values: Image, hair: Image, memory: EdgeMemory) -> tuple[Image, Image]:
+    def _estimate(
+        self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory
+    ) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
-        cell = min(max(int(math.sqrt(math.prod(image.size)) / _GRID + 0.5), 1), *image.size)
-        runs_twice = self._edges == "matte" and cell > 1
-        rough = _WITH_HAIR[values] if runs_twice and self._is_tracked else values
-        grid = first = self._run(image, rough, hair, cell, memory, is_first=True)
-        if runs_twice:
-            grid = self._run(image, _enlarge(first, image), hair, (cell + 1) // 2, memory, is_first=False)
-        alpha = _enlarge(grid, image)
-        return alpha if self._edges == "matte" else _keep_drawn_outlines(alpha, values, cell), first.is_far
+        cell, is_matte = _choose_cell(image, _GRID), self._edges == "matte"
+        if is_matte:
+            finer, min_hair = (cell + 1) // 2, 0
+        else:  # cells of one pixel would show the noise of compression in fur
+            finer, min_hair = cell if hair is None else max(_choose_cell(image, _HAIR_GRID), 2), _MIN_HAIR
+        hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
+        size = image.size[0] // cell, image.size[1] // cell
+        hair = np.asarray(cv2.resize(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), size), np.uint8)
+        rough = _WITH_HAIR[values] if is_matte and finer < cell and self._is_tracked else values
+        grid = self._run(image, rough, hair, cell, memory)
+        alpha = enlarge(grid, image)
+        if finer < cell and (cells := _find_finer_part(find_outline(grid.alpha > 0.5) & (hair >= min_hair))):
+            rows, columns = (slice(side.start * cell, side.stop * cell) for side in cells)
+            part, first = image.crop((rows, columns)), alpha[rows, columns]
+            second = self._run(part, first, hair[cells], finer, memory, min_hair)
+            is_near = cv2.resize(1 - second.is_far, part.size, interpolation=cv2.INTER_NEAREST)
+            cv2.copyTo(enlarge(second, part), is_near, first)
+        return alpha if is_matte else _keep_drawn_outlines(alpha, values, cell), grid.is_far
 
     def _run(
-        self, image: DecodedImage, values: Image, hair: Image, cell: int, memory: EdgeMemory, is_first: bool
-    ) -> _Grid:
+        self,
+        image: DecodedImage,
+        values: Image,
+        hair: Image,
+        cell: int,
+        memory: EdgeMemory,
+        min_hair: int | None = None,
+    ) -> Grid:
         """Run the network on a grid; the outline of the map is where it passes 127.5.
 
-        Only the first grid of a frame reads its last alpha: on both, mistakes last too long.
+        With `min_hair` it is the finer grid, whose map is the first one's alpha. It leaves out the outline with less
+        hair, and does not read the last alpha: on both grids, mistakes would last too long.
         """
-        width, height = image.size
+        (width, height), is_finer = image.size, min_hair is not None
         columns, rows = width // cell, height // cell
         covered = values[: round(len(values) * rows * cell / height), : round(values.shape[1] * columns * cell / width)]
-        rough = downscale(covered, (columns, rows))
+        rough, hair = downscale(covered, (columns, rows)), np.asarray(cv2.resize(hair, (columns, rows)), np.uint8)
         colors = image.resize((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
         borders = _MARGIN, max(_MARGIN, TILE - rows), _MARGIN, max(_MARGIN, TILE - columns)
-        inputs = np.asarray(
-            cv2.copyMakeBorder(cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), *borders, cv2.BORDER_REFLECT), np.uint8
+        inputs, padded, hair = (
+            np.asarray(cv2.copyMakeBorder(plane, *borders, cv2.BORDER_REFLECT), np.uint8)
+            for plane in (cv2.cvtColor(colors, cv2.COLOR_RGB2RGBA), rough, hair)
         )
-        padded = np.asarray(cv2.copyMakeBorder(rough, *borders, cv2.BORDER_REFLECT), np.uint8)
         cv2.insertChannel(padded, inputs, 3)
         inner = np.s_[_MARGIN : _MARGIN + rows, _MARGIN : _MARGIN + columns]
         outline = np.zeros_like(padded)
-        outline[inner] = find_outline(rough > 127)
-        at_rest = [tile for tile in memory.tiles.get(cell, ()) if tile.is_at_rest(inputs)]
+        outline[inner] = find_outline(rough > 127) & (hair[inner] >= (min_hair or 0))
+        at_rest = [tile for tile in memory.tiles[is_finer] if tile.is_at_rest(inputs)]
         for tile in at_rest:
             outline[tile.window][_MARGIN:-_MARGIN, _MARGIN:-_MARGIN] = 0
         stale = list(_place_tiles(outline))
-        carried = memory.carry(inputs, stale) if is_first and stale else None
-        hair = np.asarray(cv2.copyMakeBorder(cv2.resize(hair, (columns, rows)), *borders, cv2.BORDER_REFLECT), np.uint8)
+        carried = memory.carry(inputs, stale) if stale and not is_finer else None
         computed = list(self._compute_tiles(inputs, hair, stale, carried)) if stale else []
-        memory.tiles[cell] = at_rest + computed
-        windows = [tile.window for tile in memory.tiles[cell]]
+        memory.tiles[is_finer] = at_rest + computed
+        windows = [tile.window for tile in memory.tiles[is_finer]]
         outputs = [tile.follow(inputs) for tile in at_rest] + [tile.outputs for tile in computed]
-        is_object = padded > 127
-        alpha, slope, is_far = is_object.astype(np.float32), np.zeros(padded.shape, np.float32), np.ones_like(padded)
+        alpha = probability_from_uint8(padded) if is_finer else (padded > 127).astype(np.float32)
+        slope, is_far = np.zeros(padded.shape, np.float32), np.ones_like(padded)
         if windows:
-            box = join_windows(windows)
-            alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, is_object[box])
-            if self._is_tracked and self._edges != "matte":
+            box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
+            alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, alpha[box], min_weight)
+            if self._is_tracked and self._edges != "matte" and not is_finer:
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
-        if is_first:
+        if not is_finer:
             memory.keep(inputs, alpha)
-        return _Grid(cell, alpha[inner], slope[inner], is_far[inner])
+        return Grid(cell, alpha[inner], slope[inner], is_far[inner])
 
     def _compute_tiles(
         self, inputs: Image, hair: Image, windows: list[Window], carried: CarriedTiles | None
@@ -234,18 +234,37 @@ def _create_batch(size: int) -> Inputs:
     return {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in INPUT_CHANNELS.items()}
 
 
+def _choose_cell(image: DecodedImage, grid: int) -> int:
+    """Return the side in pixels of the cells of a grid that has about so many of them squared."""
+    return min(max(int(math.sqrt(math.prod(image.size)) / grid + 0.5), 1), *image.size)
+
+
+def _find_finer_part(outline: Image) -> Window | None:
+    """Return the cells around an outline, if it has any, in steps of `_PART_STEP`. They may end beyond the grid."""
+    if not outline.any():
+        return None
+    rows, columns = (
+        slice(side.start - side.start % _PART_STEP, side.stop + -side.stop % _PART_STEP)
+        for side in find_window(outline > 0, TILE // 4)
+    )
+    return rows, columns
+
+
 def _join_tiles(
-    windows: Sequence[Window], outputs: Sequence[NDArray[np.float32]], is_object: Mask
+    windows: Sequence[Window], outputs: Sequence[NDArray[np.float32]], rough: NDArray[np.float32], min_weight: float
 ) -> tuple[NDArray[np.float32], NDArray[np.float32], Mask]:
-    """Return the weighted means of alpha and its slope, and where no tile reaches, all for the box around the tiles."""
-    sums, weights = np.zeros((2, *is_object.shape), np.float32), np.zeros(is_object.shape, np.float32)
+    """Return the weighted means of alpha and its slope, and where no tile reaches, all for the box around the tiles.
+
+    A rough alpha of that box gets the weight by which the tiles fall short of `min_weight`.
+    """
+    sums, weights = np.zeros((2, *rough.shape), np.float32), np.zeros(rough.shape, np.float32)
     box = join_windows(windows)
     for window, output in zip(windows, outputs, strict=True):
         rows, columns = locate_window(window, box)
         sums[:, rows, columns] += output
         weights[rows, columns] += TILE_WEIGHTS
-    total = np.maximum(weights, np.float32(_MIN_WEIGHT))
-    cv2.accumulate(total - weights, sums[0], is_object.view(np.uint8))
+    total = np.maximum(weights, np.float32(min_weight))
+    cv2.accumulateProduct(total - weights, rough, sums[0])
     alpha, slope = np.divide(sums, total, out=sums)
     return alpha, slope, weights == 0
 
@@ -284,61 +303,3 @@ def _place_tiles(outline: Image) -> Iterator[Window]:
             x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)
             outline[y + _MARGIN : y + TILE - _MARGIN, x + _MARGIN : x + TILE - _MARGIN] = 0
             yield slice(y, y + TILE), slice(x, x + TILE)
-
-
-@timed("upsample")
-def _enlarge(grid: _Grid, image: DecodedImage) -> Image:
-    """Return alpha times 255 at the size of the image: that of the cells, plus their slope times the detail of luma."""
-    if grid.cell == 1:  # the cells have all detail
-        return _to_levels(grid.alpha, grid.slope, 0)
-    (width, height), (rows, columns), side = image.size, grid.alpha.shape, _BLOCK * grid.cell
-    down, across = -(-height // side), -(-width // side)  # blocks
-
-    def pad(values: NDArray[Any]) -> NDArray[Any]:
-        bottom, right = down * _BLOCK - rows, across * _BLOCK - columns
-        return cv2.copyMakeBorder(values, 0, bottom, 0, right, cv2.BORDER_REPLICATE)
-
-    mask = pad((grid.alpha > 0.5) * np.uint8(255))
-    is_soft = pad(cv2.inRange(grid.alpha, (_HAZE,), (1 - _HAZE,))) | find_outline(mask > 0)
-    y, x = np.nonzero(max_pool(cv2.dilate(is_soft, _NEIGHBORS), _BLOCK))
-    result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
-    if len(y):
-        luma, (black, white) = image.luma(image.size), image.luma_range
-        means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
-        cells = (columns * _list_cells(y, rows)[..., None] + _list_cells(x, columns)[:, None]).reshape(len(y), -1)
-        alpha, slope, smooth = (
-            plane.take(cells).astype(np.float32) @ _bilinear_weights(grid.cell) for plane in (*grid[1:3], means)
-        )
-        slope *= _take_blocks(luma, y, x, side) - smooth
-        soft = _to_levels(alpha, slope, SLOPE_UNIT / (white - black))
-        result.reshape(down, side, across, side)[y, :, x] = soft.reshape(-1, side, side)
-    return np.ascontiguousarray(result[:height, :width], np.uint8)
-
-
-def _take_blocks(plane: Image, y: NDArray[np.intp], x: NDArray[np.intp], side: int) -> Image:
-    """Return the pixels of blocks, [n, side * side]; the last row and column of the plane continue outside."""
-    if missing := -plane.shape[1] % side:  # the usual widths need no copy
-        plane = np.asarray(cv2.copyMakeBorder(plane, 0, 0, 0, missing, cv2.BORDER_REPLICATE), np.uint8)
-    rows = np.minimum(side * y[:, None] + np.arange(side), len(plane) - 1)
-    pixels: Image = plane.reshape(-1, side).take(rows * (plane.shape[1] // side) + x[:, None], 0)
-    return pixels.reshape(len(y), -1)
-
-
-def _to_levels(alpha: NDArray[np.float32], detail: NDArray[np.float32], weight: float) -> Image:
-    """Return 255 times the sum of alpha and its weighted detail, without the haze."""
-    scale = 255 / (1 - 2 * _HAZE)
-    levels = cv2.addWeighted(alpha, scale, detail, scale * weight, -scale * _HAZE, dtype=cv2.CV_8U)
-    return np.asarray(levels, np.uint8)
-
-
-def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
-    """Return the rows, or the columns, of the cells in and around blocks, of a grid that has `count`."""
-    return np.asarray((_BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)).clip(0, count - 1), np.intp)
-
-
-@lru_cache
-def _bilinear_weights(cell: int) -> NDArray[np.float32]:
-    """Return the weights of a block's cells, and of those around it, at its pixels."""
-    positions = (np.arange(_BLOCK * cell) + 0.5) / cell + 0.5
-    weights = np.maximum(1 - np.abs(np.arange(_BLOCK + 2)[:, None] - positions), 0)
-    return np.kron(weights, weights).astype(np.float32)

@@ -72,18 +72,15 @@ class FinishedFrame:
         logits: Logits of the objects that are visible.
         united: Map of all of them.
         drawn: The same with detail; None until it is needed.
-        hair: Its coarse map of hair and fur; None until a small close-up has shown it.
+        hair: Its coarse map of hair and fur; unknown until `read_hair`.
     """
-
-    CACHES = ("_close_up",)
 
     def __init__(self, position: int, logits: Mapping[Track, Logits], shape: tuple[int, int]) -> None:
         self.position, self.logits, self.united = position, logits, unite(map(to_map, logits.values()), shape)
         self.drawn: Probability | None = None
-        self.hair: Probability | None = None
-        self._close_up: list[CloseUp] = []  # the small one, once it is needed
+        self.hair: Probability = np.full([-(-side // _HAIR_CELL) for side in shape], UNKNOWN_HAIR / 255, np.float32)
         self._references = {track: track.references[0] for track in logits if track.references}  # as they are now
-        self._memories: dict[Track, Memory] | None = None
+        self._memories: dict[Track, Memory] = {}
         self._lock = Lock()
 
     def has(self, position: int, logits: Mapping[Track, Logits]) -> bool:
@@ -104,35 +101,20 @@ class FinishedFrame:
                 self.drawn = detail.draw_key(frames, self.position, self.united) if self.logits else self.united
             return self.drawn
 
-    @timed("small close-ups")
-    def find_hair(self, sam: Sam2, frames: FrameWindow) -> Probability:
-        """Return `hair`."""
-        with self._lock:
-            if self.hair is None:
-                self.read_hair(self._look(sam, frames) if self.logits else None)
-            assert self.hair is not None
-            return self.hair
-
-    def read_hair(self, close_up: CloseUp | None) -> None:
-        """Set `hair` from a small close-up of the objects; None if there are no objects."""
-        shape = -(-self.united.shape[0] // _HAIR_CELL), -(-self.united.shape[1] // _HAIR_CELL)
-        self.hair = (
-            close_up.find_hair(self.united, shape) if close_up else np.full(shape, UNKNOWN_HAIR / 255, np.float32)
-        )
+    def read_hair(self, close_up: CloseUp) -> None:
+        """Set `hair` from a close-up of the objects."""
+        self.hair = close_up.find_hair(self.united, self.hair.shape)
 
     def recall(self, sam: Sam2, frames: FrameWindow) -> Mapping[Track, Memory]:
         """Return the objects' memories for small close-ups. Those of the full size would lose much, if reduced."""
         with self._lock:
-            if self._memories is None:
+            if self.logits and not self._memories:
+                close_up = look_closely(sam, frames, self.position, self.united > 0.5)
                 self._memories = {
-                    track: self._look(sam, frames).memorize(logits, self._references.get(track))
+                    track: close_up.memorize(logits, self._references.get(track))
                     for track, logits in self.logits.items()
                 }
             return self._memories
-
-    def _look(self, sam: Sam2, frames: FrameWindow) -> CloseUp:
-        self._close_up = self._close_up or [_look_closely(sam, frames, self.position, self.united > 0.5)]
-        return self._close_up[0]
 
 
 class FilledFrame(NamedTuple):
@@ -148,12 +130,11 @@ class Filler:
 
     Args:
         detail: Refines the maps.
-        sam: The network for small close-ups; None to use only the flow, and to find no hair.
-        finds_hair: Whether frames get a map of hair, which takes a small close-up in each key frame.
+        sam: The network for small close-ups; None to use only the flow, and to give no map of hair.
     """
 
-    def __init__(self, detail: Detail | None = None, sam: Sam2 | None = None, *, finds_hair: bool = True) -> None:
-        self._detail, self._sam, self._finds_hair = detail or Detail(), sam, finds_hair
+    def __init__(self, detail: Detail | None = None, sam: Sam2 | None = None) -> None:
+        self._detail, self._sam = detail or Detail(), sam
 
     def __call__(
         self, frames: FrameWindow, first: FinishedFrame, last: FinishedFrame, objects: Collection[Track] = ()
@@ -176,8 +157,7 @@ class Filler:
         """Return the maps of a finished frame."""
         empty = np.zeros_like(finished.united)
         maps = {track: to_map(finished.logits[track]) if track in finished.logits else empty for track in objects}
-        hair = finished.find_hair(self._sam, frames) if self._sam and self._finds_hair else None
-        return FilledFrame(finished.draw(frames, self._detail), maps, hair)
+        return FilledFrame(finished.draw(frames, self._detail), maps, finished.hair if self._sam else None)
 
     def _interpolate(
         self, frames: FrameWindow, first: FinishedFrame, last: FinishedFrame, objects: Collection[Track]
@@ -253,7 +233,7 @@ def find_small(
     sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
     found: dict[Track, Logits] = {}
     for _ in range(2):
-        close_up = _look_closely(sam, frames, position, around)
+        close_up = look_closely(sam, frames, position, around)
         proposals = zip(expected, close_up.find_all(sought), strict=True)
         found = {track: proposal.logits for track, proposal in proposals if proposal}
         masks = [logits > 0 for logits in found.values()]
@@ -263,7 +243,8 @@ def find_small(
     return {track: logits - _EXCESS for track, logits in found.items()}, close_up
 
 
-def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
+def look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
+    """Return the small close-up of a frame around a mask."""
     return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, SMALL_SIDE)
 
 

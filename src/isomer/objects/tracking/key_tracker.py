@@ -18,7 +18,7 @@ from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp, Sought, place_window
-from isomer.objects.tracking.filling import FinishedFrame, find_small
+from isomer.objects.tracking.filling import FinishedFrame, find_small, look_closely
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.snapshots import Snapshot, is_scenery
@@ -87,11 +87,8 @@ class KeyFrameTracker:
     def find_close_up(self, position: int, around: Mask) -> CloseUp:
         """Return a known close-up of a frame that has a mask and is not much too large, or else a new one."""
         limit = _MAX_EXCESS * _measure_area(place_window(around))
-        for (known, window), close_up in self._close_ups.items():
-            fits = known == position and _measure_area(window) <= limit
-            if fits and around.any() and not close_up.cuts_off(around):
-                return close_up
-        return self.close_up(position, around)
+        known = (each for each in self._list_close_ups(position, around) if _measure_area(each.window) <= limit)
+        return next(known, None) or self.close_up(position, around)
 
     def forget_before(self, position: int) -> None:
         """Free the features of earlier frames."""
@@ -203,6 +200,9 @@ class KeyFrameTracker:
         logits = {track: track.logits[position] for track in tracks if position in track.logits}
         if not (self._finished and self._finished.has(position, logits)):
             self._finished = FinishedFrame(position, logits, self.frames.map_shape(position))
+            if (mask := self._finished.united > 0.5).any():
+                known = min(self._list_close_ups(position, mask), key=lambda c: _measure_area(c.window), default=None)
+                self._finished.read_hair(known or look_closely(self._sam, self.frames, position, mask))
         return self._finished
 
     def add_key_frames(
@@ -231,6 +231,11 @@ class KeyFrameTracker:
         """Return the gap of some objects between two key frames; see `isomer.objects.tracking.gaps`."""
         start, end = sorted((one, other))
         return measure_gap(self.frames, start, end, self.unite(tracks, start), self.unite(tracks, end)) if tracks else 0
+
+    def _list_close_ups(self, position: int, mask: Mask) -> list[CloseUp]:
+        """Return the known close-ups of a frame that have all of a mask; none for an empty mask."""
+        known = (close_up for (other, _), close_up in self._close_ups.items() if other == position)
+        return [close_up for close_up in known if mask.any() and not close_up.cuts_off(mask)]
 
     def _is_shown(self, logits: Logits, position: int, gray: NDArray[np.uint8]) -> bool:
         """Whether a frame shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
