@@ -38,7 +38,8 @@ def fill(sam, boxes, length, has_small_steps=True):
 def test_the_flow_alone_fills_a_steady_move(color_sam):
     frames, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 9)
     assert min(iou(filled.united > 0.5, truth == 1) for filled, truth in frames) > 0.9
-    assert sides == [224, 224]  # only for the hair of the two key frames
+    assert sides == []
+    assert all(filled.hair[truth[::8, ::8] == 1].mean() > 0.9 for filled, truth in frames)  # what is red is hairy
 
 
 @pytest.mark.parametrize("has_small_steps", [True, False])
