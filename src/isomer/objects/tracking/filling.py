@@ -109,7 +109,7 @@ class FinishedFrame:
         """Return the objects' memories for small close-ups. Those of the full size would lose much, if reduced."""
         with self._lock:
             if self.logits and not self._memories:
-                close_up = look_closely(sam, frames, self.position, self.united > 0.5)
+                close_up = _look_closely(sam, frames, self.position, self.united > 0.5)
                 self._memories = {
                     track: close_up.memorize(logits, self._references.get(track))
                     for track, logits in self.logits.items()
@@ -233,7 +233,7 @@ def find_small(
     sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
     found: dict[Track, Logits] = {}
     for _ in range(2):
-        close_up = look_closely(sam, frames, position, around)
+        close_up = _look_closely(sam, frames, position, around)
         proposals = zip(expected, close_up.find_all(sought), strict=True)
         found = {track: proposal.logits for track, proposal in proposals if proposal}
         masks = [logits > 0 for logits in found.values()]
@@ -243,8 +243,7 @@ def find_small(
     return {track: logits - _EXCESS for track, logits in found.items()}, close_up
 
 
-def look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
-    """Return the small close-up of a frame around a mask."""
+def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
     return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, SMALL_SIDE)
 
 

@@ -18,7 +18,7 @@ from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp, Sought, place_window
-from isomer.objects.tracking.filling import FinishedFrame, find_small, look_closely
+from isomer.objects.tracking.filling import FinishedFrame, find_small
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.snapshots import Snapshot, is_scenery
@@ -87,8 +87,10 @@ class KeyFrameTracker:
     def find_close_up(self, position: int, around: Mask) -> CloseUp:
         """Return a known close-up of a frame that has a mask and is not much too large, or else a new one."""
         limit = _MAX_EXCESS * _measure_area(place_window(around))
-        known = (each for each in self._list_close_ups(position, around) if _measure_area(each.window) <= limit)
-        return next(known, None) or self.close_up(position, around)
+        for close_up in self._list_close_ups(position):
+            if _measure_area(close_up.window) <= limit and around.any() and not close_up.cuts_off(around):
+                return close_up
+        return self.close_up(position, around)
 
     def forget_before(self, position: int) -> None:
         """Free the features of earlier frames."""
@@ -199,10 +201,12 @@ class KeyFrameTracker:
         """Return some objects in a key frame as they are now; the same record as last time if nothing has changed."""
         logits = {track: track.logits[position] for track in tracks if position in track.logits}
         if not (self._finished and self._finished.has(position, logits)):
-            self._finished = FinishedFrame(position, logits, self.frames.map_shape(position))
-            if (mask := self._finished.united > 0.5).any():
-                known = min(self._list_close_ups(position, mask), key=lambda c: _measure_area(c.window), default=None)
-                self._finished.read_hair(known or look_closely(self._sam, self.frames, position, mask))
+            last, self._finished = self._finished, FinishedFrame(position, logits, self.frames.map_shape(position))
+            if logits and (known := self._list_close_ups(position)):
+                mask = self._finished.united > 0.5
+                self._finished.read_hair(min(known, key=lambda each: (each.cuts_off(mask), _measure_area(each.window))))
+            elif logits and last:  # a calm frame that was only confirmed
+                self._finished.hair = last.hair
         return self._finished
 
     def add_key_frames(
@@ -232,10 +236,8 @@ class KeyFrameTracker:
         start, end = sorted((one, other))
         return measure_gap(self.frames, start, end, self.unite(tracks, start), self.unite(tracks, end)) if tracks else 0
 
-    def _list_close_ups(self, position: int, mask: Mask) -> list[CloseUp]:
-        """Return the known close-ups of a frame that have all of a mask; none for an empty mask."""
-        known = (close_up for (other, _), close_up in self._close_ups.items() if other == position)
-        return [close_up for close_up in known if mask.any() and not close_up.cuts_off(mask)]
+    def _list_close_ups(self, position: int) -> list[CloseUp]:
+        return [close_up for (known, _), close_up in self._close_ups.items() if known == position]
 
     def _is_shown(self, logits: Logits, position: int, gray: NDArray[np.uint8]) -> bool:
         """Whether a frame shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
