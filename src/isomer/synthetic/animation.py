@@ -17,7 +17,7 @@ _Field = NDArray[np.float32]  # motion in pixels on a coarse grid, [h, w, 2]
 _COARSE = 4  # pixels per cell of a field
 # Prominence from which an object at rest is a main one beside others that move.
 _NEAR: dict[Kind, float] = {"person": 0.09, "animal": 0.09, "vehicle": 0.25, "thing": 0.2}
-_SPECK = 5 / _NEAR["person"]  # a person at rest is a main object beside moving ones of a fifth of the prominence
+_SPECK = 2 / _NEAR["person"]  # a person at rest is a main object beside moving ones of half the prominence
 _IN_STEP = 0.6  # fraction of the further moving objects that keep pace with another, as cars on a road do
 _DRAGGING = 0.35  # fraction of the moving animals and vehicles with which hands, a blanket, water or dust move
 _MIN_PROMINENCE = 0.008  # below it, it is unknown whether an object at rest is the main one
@@ -49,7 +49,7 @@ def select_main_objects(labels: Mask, kinds: Sequence[Kind], moving: Collection[
     # A score of 1 makes a main object, and one below a half makes background.
     if is_moving.any():
         largest = prominence[is_moving | (nearness >= 1)].max()
-        # The motion of a speck does not outweigh an object that is many times as prominent.
+        # The motion of a speck does not outweigh an object that is far more prominent.
         dominance = nearness / (_SPECK * prominence[is_moving].max())
         at_rest = np.minimum(np.maximum(nearness**2, dominance), 2 * prominence / largest)
         scores = np.where(is_moving, prominence / (0.2 * largest), at_rest)
