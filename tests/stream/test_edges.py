@@ -314,3 +314,21 @@ def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expe
     slowed = CarriedTiles(old, np.full_like(old, trust)).slow_patches(np.array([0]), new)
     assert slowed[0, 20, 20] == pytest.approx(expected, abs=0.01)
     np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])
+
+
+@pytest.mark.parametrize(("is_loose", "hair"), [(True, 255), (True, 0), (False, 255)])
+def test_only_loose_hair_gets_a_second_run(monkeypatch, is_loose, hair) -> None:
+    truth, rng = cv2.circle(np.zeros((720, 1280), np.uint8), (640, 360), 150, 255, -1), np.random.default_rng(0)
+    for angle, length in rng.uniform((0, 170), (2 * np.pi, 230), (300 * is_loose, 2)):
+        tip = round(640 + length * np.cos(angle)), round(360 + length * np.sin(angle))
+        cv2.line(truth, (640, 360), tip, 255, 1, cv2.LINE_AA)
+    frame = Frame(0, np.uint8(220 - truth[..., None] * (0.6, 0.7, 0.75)), 0, "")
+    inputs = frame, cv2.blur(truth, (21, 21)), np.full((1, 1), hair, np.uint8)
+    refiner = EdgeRefiner("refined", keeps_network=True, is_tracked=True)
+    twice = refiner(*inputs).alpha_values()
+    monkeypatch.setattr("isomer.stream.edge_refiner._MIN_LOOSE", 1)
+    once = refiner(*inputs).alpha_values()
+    if is_loose and hair:
+        assert cv2.absdiff(twice, truth).sum() < cv2.absdiff(once, truth).sum()
+    else:
+        np.testing.assert_array_equal(twice, once)

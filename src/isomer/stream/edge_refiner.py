@@ -1,6 +1,6 @@
 """Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
 
-It runs on a grid of a few pixels per cell, and in hair once more on a finer one. `edge_pixels` turns the cells into
+It runs on a grid of a few pixels per cell, and in loose hair once more on a finer one. `edge_pixels` turns cells into
 pixels, and `edge_memory` has what is kept from frame to frame.
 """
 
@@ -42,6 +42,7 @@ _BATCH_SIZES = (8, 2)
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _MIN_FINE_WEIGHT = 0.25  # the same on the finer grid, which fades into the first one in the margin of its tiles
 _MIN_HAIR = 128  # value of the map of hair from which on an outline gets the finer grid
+_LOOSE, _MIN_LOOSE = np.ones((25, 25), np.uint8), 0.33  # cells around loose hair, and their soft fraction
 _PART_STEP = 32  # the part of a frame that has this grid moves by so many cells, so that its tiles can rest
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _NEIGHBORS = np.ones((3, 3), np.uint8)
@@ -136,6 +137,8 @@ class EdgeRefiner:
         rough = _WITH_HAIR[values] if is_matte and finer < cell and self._is_tracked else values
         grid = self._run(image, rough, hair, cell, memory)
         alpha = enlarge(grid, image)
+        if finer < cell and not is_matte:
+            hair = hair * _find_loose(grid.alpha)
         if finer < cell and (cells := _find_finer_part(find_outline(grid.alpha > 0.5) & (hair >= min_hair))):
             rows, columns = (slice(side.start * cell, side.stop * cell) for side in cells)
             part, first = image.crop((rows, columns)), alpha[rows, columns]
@@ -237,6 +240,12 @@ def _create_batch(size: int) -> Inputs:
 def _choose_cell(image: DecodedImage, grid: int) -> int:
     """Return the side in pixels of the cells of a grid that has about so many of them squared."""
     return min(max(int(math.sqrt(math.prod(image.size)) / grid + 0.5), 1), *image.size)
+
+
+def _find_loose(alpha: NDArray[np.float32]) -> Image:
+    """Return 1 around the places of a grid where the outline is wide or ragged. Smooth hair needs no second run."""
+    soft = cv2.blur(cv2.inRange(alpha, (0.1,), (0.9,)), _LOOSE.shape)
+    return np.asarray(cv2.dilate((soft > 255 * _MIN_LOOSE).view(np.uint8), _LOOSE), np.uint8)
 
 
 def _find_finer_part(outline: Image) -> Window | None:
