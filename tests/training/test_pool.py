@@ -45,6 +45,10 @@ def test_a_presenter_at_rest_stays_and_a_passer_by_does_not() -> None:
     assert select([(25, 20, 75, 100), (84, 40, 90, 56)], ["person", "person"], {1}) == [255, 0]
 
 
+def test_an_owner_at_rest_stays_beside_a_smaller_dog_that_runs() -> None:
+    assert select([(30, 20, 40, 70), (56, 50, 72, 62)], ["person", "animal"], {1}) == [255, 255]
+
+
 def test_a_cyclist_is_taken_and_a_parked_car_is_not() -> None:
     assert select([(10, 40, 50, 64), (56, 36, 70, 66)], ["vehicle", "person"], {1}) == [0, 255]
 

@@ -51,7 +51,7 @@ def select_main_objects(labels: Mask, kinds: Sequence[Kind], moving: Collection[
         largest = prominence[is_moving | (nearness >= 1)].max()
         # The motion of a speck does not outweigh an object that is far more prominent.
         dominance = nearness / (_SPECK * prominence[is_moving].max())
-        at_rest = np.minimum(np.maximum(nearness**2, dominance), 2 * prominence / largest)
+        at_rest = np.minimum(np.maximum(nearness, dominance) ** 2, 2 * prominence / largest)
         scores = np.where(is_moving, prominence / (0.2 * largest), at_rest)
     else:
         scores = (nearness / max(0.6 * nearness.max(initial=0), 1e-9)) ** 2
