@@ -45,12 +45,12 @@ _WRONG_POINTS = {"held": 21.2, "touching": 3.5, "held and touching": 10.7}
 
 FLOORS = {
     "default": {
-        # Flawed, pops, edge and flicker are those of 0.6.0. The next release has to reach 17, 2.3, 9.5 and 10.2.
-        "whole": {"J": 94.8, "flawed": 20.1, "pops": 2.8, "held": 81, "hazy": 6},
+        # Flawed is that of 0.6.0. The next release has to reach 17.
+        "whole": {"J": 94.8, "flawed": 20.1, "pops": 2.3, "held": 81, "hazy": 6},
         "everyday": {"J": 95.0},
         "davis-dev": {"J&F": 89.2},
         "davis-train": {"J&F": 89.0},
-        "alpha": {"edge": 10.1, "flicker": 10.9},
+        "alpha": {"edge": 9.5, "flicker": 10.2},
         "fresh": {"fringe": 30},
         "points": {
             "wrong on held": _WRONG_POINTS["held"],
