@@ -12,6 +12,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from isomer import Segmenter
 from isomer.masks import iou, touched_regions
 from isomer.objects.tracked_object import FrameTime, TrackedObject, add_object
+from isomer.objects.tracking.disputes import Dispute
 from isomer.objects.video_objects import VideoObjects
 from isomer.stream.loop import MapTask
 
@@ -55,6 +56,27 @@ def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(colo
         assert min(iou(frame.labels == object_id, truth == object_id) for object_id in (1, 2)) > least
     stream = Segmenter(backend=HeldBackend(), tracking=448, detail=0)._stream
     assert list(stream.draw_maps(images, MapTask(has_objects=True)))[-1].holders == {2: 1}
+
+
+def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
+    player, club = np.zeros((2, 200, 300), bool)
+    player[50:150, 20:80] = club[98:102, 80:250] = club[90:110, 250:270] = True
+    vote = np.float32(player | club)
+    vote[:, 100:250:20] *= 0.45
+    assert iou(Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions[0], club) > 0.95
+    vote[club] = 0.6
+    assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
+
+
+def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):
+    class Unsure(ColorBackend):
+        def start(self, frames, flows):
+            is_scrap = np.arange(frames.shape[1])[:, None] % 40 < 4
+            maps = super().start(frames, flows)() * np.float32(np.where(is_scrap, 0.9, 0.2))
+            return lambda: maps
+
+    images, truths = render([PLAYER], 14)
+    assert measure_kept(segment(images, Unsure()), truths, 1).min() > 0.9
 
 
 @pytest.mark.heavy

@@ -22,6 +22,7 @@ from isomer.objects.tracking.newcomers import rank_frames
 # Probability from which on a vote clearly shows a pixel, and up to which it clearly does not. A hole in an object is
 # worse than a piece of a chair, and so is harder to ask for.
 _SHOWN, _DENIED = 0.7, 0.02
+_LINKED = 0.35  # probability from which on a pixel joins clear ones; a vote is never sure all along a thin rod
 # Number and fraction of the votes that have to ask. A thing is often hidden or blurred.
 _MIN_MISSING, _MIN_EXCESS = (2, 0.4), (3, 0.75)
 _MIN_SETTLED = 2  # number of votes whose dispute a new outline has to settle
@@ -103,12 +104,14 @@ class Dispute:
         if coverage(vote > _SHOWN, mask) < TRACKING.min_support:  # it doubts the whole object, not a part
             return np.zeros_like(mask)
         if self.is_missing:
-            disputed, agreed = touched_regions(vote > 0.5, mask) & (vote > _SHOWN) & ~drawn, drawn
+            disputed, agreed = touched_regions(vote > _LINKED, mask) & ~drawn, drawn
+            is_clear = vote > _SHOWN
         else:
             disputed, agreed = mask & (vote < _DENIED), vote > 0.5
+            is_clear = disputed
         seam = _measure_seam(mask)
         core = largest_region(disputed & (distance_to(agreed) > seam))
-        is_large = np.count_nonzero(core) > _MIN_AREA * np.count_nonzero(mask)
+        is_large = np.count_nonzero(core & is_clear) > _MIN_AREA * np.count_nonzero(mask)
         return disputed & (distance_to(core) <= seam + 1) if is_large else np.zeros_like(mask)
 
 

@@ -92,7 +92,7 @@ class ObjectGroup:
         Args:
             is_end: Whether the last of these is the last of the shot.
         """
-        self._needs_votes = False
+        self._needs_votes, self._waiting.counts_doubt = False, not (self._is_chosen or self._in_front)
         if self.tracks:
             self.votes.collect(2 * TRACKING.vote_interval, skips_calm=True)
         if not self.tracks or is_end or not self._agrees_with_votes():
@@ -235,7 +235,8 @@ class ObjectGroup:
             return
         if is_last_chance and not self.tracks and self._measure_fit(tracks) > _POOR_FIT:
             for track in tracks:
-                self._add_voted(track)
+                if self.gather(track, candidacy).size > TRACKING.min_area:
+                    self._add_voted(track)
         else:
             self._refused |= {n: self._refused.get(n, False) | core for n, core in newcomer.cores.items()}
 
