@@ -21,16 +21,15 @@ from isomer.weights import BUNDLED_WEIGHTS
 
 
 @pytest.mark.parametrize("backend", ["openvino", "onnx"])
-@pytest.mark.parametrize(("name", "part"), [("edges", ""), ("edges_tracked", "tracked")])
-def test_the_file_in_the_package_is_the_checkpoint(backend, name, part, images):
+def test_the_file_in_the_package_is_the_checkpoint(backend, images):
     network = EdgeNetwork().eval()
-    network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / f"{name}.safetensors"))
+    network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / "edges.safetensors"))
     ramp = np.tile(np.linspace(0, 255, TILE).astype(np.uint8), (TILE, 1))
     tiles = np.stack([np.dstack([image[40 : 40 + TILE, 60 : 60 + TILE], ramp]) for image in images[:2]])
     inputs = {"tiles": tiles, "last": np.stack([np.dstack([ramp[:, ::-1], ramp.T])] * 2), "hair": tiles[..., 3:].copy()}
     with torch.no_grad():
         expected = network(*map(torch.from_numpy, inputs.values()))
-    np.testing.assert_allclose(load_network("edges", Runtime(backend), part)(inputs)[0], expected, atol=0.05)
+    np.testing.assert_allclose(load_network("edges", Runtime(backend))(inputs)[0], expected, atol=0.05)
 
 
 def test_alpha_beyond_a_pure_pixel_is_no_error_and_nor_is_any_alpha_where_none_is_known():

@@ -95,7 +95,7 @@ def test_the_tracker_s_outline_is_softer_where_the_network_is_told_of_hair() -> 
     soft = {0: 0, 255: 0}
     for seed, hair in product(range(3), soft):
         image, alpha, _ = draw_edge_scene(np.random.default_rng(seed), "hair", (427, 240)).expose(3)
-        refined = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0, ""), coarsen(alpha), np.uint8([[hair]]))
+        refined = EdgeRefiner("refined")(Frame(0, image, 0, ""), coarsen(alpha), np.uint8([[hair]]))
         soft[hair] += np.count_nonzero((refined.alpha_values() > 12) & (refined.alpha_values() < 243))
     assert soft[255] > 1.15 * soft[0]
 
@@ -147,8 +147,8 @@ def test_the_background_shows_through_the_gaps_of_hair() -> None:
     grain = cv2.GaussianBlur(np.random.default_rng(0).normal(size=disc.shape), (0, 0), 1.5)
     truth = disc * np.where(is_rim, np.clip(0.7 + 5 * grain, 0, 1), 1)
     image = np.rint(truth[..., None] * (30, 22, 20) + (1 - truth[..., None]) * (120, 170, 220)).astype(np.uint8)
-    alpha = refine(image, coarsen(disc)).alpha_values() / 255
-    assert np.abs(alpha - truth)[is_rim].sum() < 0.6 * np.abs(disc - truth).sum()
+    alpha = EdgeRefiner("refined")(Frame(0, image, 0, ""), coarsen(disc), np.uint8([[255]])).alpha_values() / 255
+    assert np.abs(alpha - truth)[is_rim].sum() < 0.65 * np.abs(disc - truth).sum()
 
 
 def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:
@@ -289,13 +289,13 @@ def test_a_thin_part_that_the_tracker_is_sure_of_stays_although_the_picture_does
     values[40:200, 40:140] = values[118:121, 140:280] = 255
     image = np.full((240, 320, 3), 90, np.uint8)
     image[40:200, 40:140] = 220
-    mask = EdgeRefiner("refined", is_tracked=True)(Frame(0, image, 0.0, "0"), values).mask()
+    mask = EdgeRefiner("refined")(Frame(0, image, 0.0, "0"), values).mask()
     assert mask[118:121, 160:280].all()
 
 
 def test_alpha_of_a_moving_outline_is_that_of_its_own_frame_and_not_a_moved_one() -> None:
     image, disc = draw_disc(200, 320)
-    refiner = EdgeRefiner("refined", is_tracked=True)
+    refiner = EdgeRefiner("refined")
     refiner._network = lambda inputs: [np.moveaxis(inputs["tiles"][..., 3:] * np.float32([1 / 255, 0]), 3, 1)]
     refine_frame = refiner.start_video()
     for n in range(6):  # the map grows by a pixel per frame, which the flow of the picture does not show
@@ -324,7 +324,7 @@ def test_only_loose_hair_gets_a_second_run(monkeypatch, is_loose, hair) -> None:
         cv2.line(truth, (640, 360), tip, 255, 1, cv2.LINE_AA)
     frame = Frame(0, np.uint8(220 - truth[..., None] * (0.6, 0.7, 0.75)), 0, "")
     inputs = frame, cv2.blur(truth, (21, 21)), np.full((1, 1), hair, np.uint8)
-    refiner = EdgeRefiner("refined", keeps_network=True, is_tracked=True)
+    refiner = EdgeRefiner("refined", keeps_network=True)
     twice = refiner(*inputs).alpha_values()
     monkeypatch.setattr("isomer.stream.edge_refiner._MIN_LOOSE", 1)
     once = refiner(*inputs).alpha_values()

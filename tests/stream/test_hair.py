@@ -1,5 +1,8 @@
-"""The tracker tells the edge network where hair is, however the maps reach it."""
+"""The edge network is told where hair is, however the maps reach it."""
 
+from unittest.mock import patch
+
+import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
@@ -10,6 +13,9 @@ from isomer.options import VideoOptions
 from isomer.pipeline import read_results
 from isomer.pipeline.store import create_results
 from isomer.results import Results
+from isomer.runtime.shared_dinov2 import FrameFeatures
+from isomer.stream.inference import BatchRunner
+from isomer.stream.loop import MapTask
 
 
 @pytest.fixture
@@ -35,6 +41,21 @@ def test_the_map_of_hair_moves_with_its_object_and_is_unknown_far_away(color_sam
         assert blue < 35
         if n == 0:
             assert maps.hair[int(90 * scale), int(170 * scale)] == pytest.approx(UNKNOWN_HAIR, abs=1)
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("is_live", [False, True])
+def test_without_the_tracker_a_car_is_known_to_be_bald_and_dinov2_runs_no_more_often(images, is_live):
+    stream = Segmenter(quality="fast", detail=0)._stream
+    with (
+        patch.object(FrameFeatures, "__call__", autospec=True, side_effect=FrameFeatures.__call__) as dinov2,
+        patch.object(BatchRunner, "predict", autospec=True, side_effect=BatchRunner.predict) as network,
+    ):
+        for maps in stream.draw_maps(images[:6], MapTask(is_live=is_live)):
+            is_car = cv2.resize(maps.values, maps.hair.shape[::-1]) > 127
+            assert maps.hair[is_car].mean() < 25
+            assert maps.hair[0, 0] == pytest.approx(UNKNOWN_HAIR, abs=1)
+    assert dinov2.call_count == network.call_count > 0
 
 
 @pytest.mark.heavy

@@ -15,11 +15,11 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Logits, Probability, to_probability
+from isomer.masks import Logits, Probability
+from isomer.networks.hair import read_hair
 from isomer.runtime import Runtime
 from isomer.runtime.machine import count_streams
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
-from isomer.weights import NETWORKS
 
 SIDE_STEP = 224
 """Side in pixels of the encoder's largest attention window; the side of its input is a multiple."""
@@ -97,7 +97,6 @@ class Sam2:
         load, streams = partial(load_network, "sam2", runtime), count_streams()
         self._large = {part: load(part, is_light=part in _LIGHT_PARTS) for part in _PARTS}
         self._small = {part: load(part, threads=streams, streams=streams, is_light=True) for part in _PARTS}
-        self._hair_layer = np.load(str(NETWORKS["sam2"].locate("hair.npy")))
 
     def with_own_encoder(self) -> Sam2:
         """Return the network for a side that is rarely needed: its 250 MB are free again once it is dropped."""
@@ -112,7 +111,7 @@ class Sam2:
 
     def find_hair(self, features: Features) -> Probability:
         """Return the probability of hair or fur in 28 x 28 cells; it means nothing away from an object."""
-        cells = to_probability(features.describe_cells() @ self._hair_layer[:-1] + self._hair_layer[-1])
+        cells = read_hair("sam2", features.describe_cells())
         return np.asarray(cv2.resize(cells, (SMALL_SIDE // 8,) * 2, interpolation=cv2.INTER_AREA), np.float32)
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:

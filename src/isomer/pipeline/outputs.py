@@ -15,6 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentWarning
+from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame
 from isomer.media.frame import read_frames
@@ -33,7 +34,7 @@ from isomer.pipeline.store import LateObjectError, Store, load_stream, plan_segm
 from isomer.pipeline.stored_edges import open_edges, read_edges, store_edges
 from isomer.results import Results
 from isomer.runtime import Runtime
-from isomer.stream.edge_refiner import EdgeRefiner, get_memory_length
+from isomer.stream.edge_refiner import EdgeRefiner
 from isomer.stream.stream import Stream
 from isomer.system.deprecation import earlier_form
 from isomer.system.prefetch import prefetch
@@ -203,9 +204,7 @@ def _add_edges(
     """Yield the frames of `read_results` with their edges, which are computed unless the last output had the same."""
     maps, runtime = select_maps(results, options), Runtime.from_options(options)
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(
-        edges, runtime, options.window, keeps_network, is_tracked=results.is_tracked
-    ).start_video()
+    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network).start_video()
     compute_key = partial(_compute_edges_key, results, options)
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:
@@ -224,7 +223,7 @@ def _add_edges(
             yield from refined if stored else store_edges(refined, results.edges_file, compute_key)
         else:
             start, stop, times = positions.start, positions.stop, results.frame_times
-            first = start - start % get_memory_length(results.is_tracked)  # the edges are those of a run on all frames
+            first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
             excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
             yield from islice(map(refine, excerpt, range(first, stop)), start - first, None)
 

@@ -5,7 +5,7 @@
     maps/00000.png      probability map of all objects times 255
     main/00000.png      the same without bystanders, for frames that have some
     objects/00000.png   object IDs, at the size of `isomer.objects.video_objects.label_shape`
-    hair/00000.png      coarse map of hair and fur times 255, for frames in which the tracker has found the objects
+    hair/00000.png      coarse map of hair and fur times 255, if the tracker or the default model has run
     corrections/1/      the first three folders, with the frames that the first correction has changed
 
 `result_files` reads and writes these files, and `history` adds the steps of corrections.
@@ -58,7 +58,7 @@ class Results:
         steps: The result of the stream, then each correction. Empty until the objects have IDs.
         undone: Steps that can be restored, the next one first.
         has_old_edges: Whether a version up to 0.3.0 made the results; they keep its edges, and so their masks.
-        is_tracked: Whether the tracker has drawn the maps of the first step, which decides the weights for the edges.
+        is_tracked: Whether the tracker has drawn the maps of the first step.
         edges_file: File in the cache in which outputs keep their edges for the next run; None to keep none.
     """
 

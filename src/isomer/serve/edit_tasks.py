@@ -145,8 +145,8 @@ def render_provisionally(job: EditedJob, position: int) -> bytes:
     frame, results = _correct_alone(job, position)
     source = open_upload(job.folder, job.limits)
     with results:
-        refiner = load_refiner(results.is_tracked)
-        return encode_picture(render_preview(frame, source, results.main_maps[0], refiner), source)
+        segmented = render_preview(frame, source, results.main_maps[0], load_refiner(), results.read_hair(0))
+        return encode_picture(segmented, source)
 
 
 def close(folder: Path) -> None:

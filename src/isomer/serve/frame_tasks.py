@@ -16,6 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.editing.layers import Layers
+from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import window_box, window_fractions, window_size
 from isomer.media import OUTPUT_FORMATS, RenderOptions, SegmentedFrame
 from isomer.media.frame import Source, read_frames
@@ -31,7 +32,6 @@ from isomer.results.job import job_results
 from isomer.serve.options import Limits
 from isomer.serve.preview import encode_picture, load_refiner, open_preview, preview_size, render_preview
 from isomer.serve.source import open_upload, read_crop
-from isomer.stream.edge_refiner import get_memory_length
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 
@@ -39,7 +39,7 @@ _THUMBNAIL_HEIGHT = 72  # pixels
 def render_picture(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
     """Return a picture of the preview with the masks as they are now, JPEG."""
     source, results = open_upload(folder, limits), Results.open(job_results(folder))
-    values, refiner = select_maps(results, options)[position], load_refiner(results.is_tracked, options.edges)
+    values, refiner = select_maps(results, options)[position], load_refiner(options.edges)
     [frame] = open_preview(folder).frames({position})
     return encode_picture(render_preview(frame, source, values, refiner, results.read_hair(position)), source)
 
@@ -70,11 +70,11 @@ def _read_near(
     with Results() as excerpt:
         source, maps = open_upload(folder, limits), select_maps(results, options)
         first, stop = max(position - reach, 0), min(position + reach + 1, len(results))
-        start = first - first % get_memory_length(results.is_tracked)  # from where the edges remember
+        start = first - first % ANCHOR_INTERVAL  # from where the edges remember
         for index in range(start, stop):
             picture, hair = results.pictures[index], results.read_hair(index)
             excerpt.append(results.frame_times[index], maps[index], picture=picture, hair=hair)
-        excerpt.has_old_edges, excerpt.is_tracked = results.has_old_edges, results.is_tracked
+        excerpt.has_old_edges = results.has_old_edges
         excerpt.cuts = [cut - start for cut in results.cuts if start < cut < stop]
         hardware = {name: getattr(options, name) for name in ("backend", "device", "precision")}
         edges = VideoOptions(edges=options.edges, crop=read_crop(folder), **hardware)

@@ -64,18 +64,17 @@ class _PreviewSource:
 
 
 @contextmanager
-def create_preview(
-    folder: Path, source: Source, is_tracked: bool
-) -> Iterator[Callable[[Frame, NDArray[np.uint8]], None]]:
-    """Yield a function that adds a frame with its map to the preview of a job.
+def create_preview(folder: Path, source: Source, results: Results) -> Iterator[Callable[[Frame], None]]:
+    """Yield a function that adds the next frame to the preview of a job, once the results have it.
 
     The video cannot be played before its end, so each frame is also written as JPEG.
     """
     times: list[float] = []
     checksums: list[int] = []
 
-    def add(frame: Frame, values: NDArray[np.uint8]) -> None:
-        segmented = render_preview(frame, source, values, load_refiner(is_tracked))
+    def add(frame: Frame) -> None:
+        values = results.main_maps[len(times)]
+        segmented = render_preview(frame, source, values, load_refiner(), results.read_hair(len(times)))
         writer.write(segmented)
         picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
         discard(picture_path(folder, len(times) - _MAX_PICTURES))  # a client may be reading it
@@ -94,9 +93,13 @@ def write_preview(
     path: Path, folder: Path, source: Source, results: Results, options: VideoOptions, report: Report
 ) -> None:
     """Write the preview of a job with its corrections, with selected objects, or with other edges."""
-    maps, refiner = select_maps(results, options), load_refiner(results.is_tracked, options.edges)
+    maps, refiner = select_maps(results, options), load_refiner(options.edges)
     changed = _find_changed(folder, maps) if options.edges == VideoOptions.edges else range(len(maps))
-    open_preview(folder).write_changed(path, source, changed, maps.__getitem__, refiner, report)
+
+    def redraw(frame: Frame) -> SegmentedFrame:
+        return render_preview(frame, source, maps[frame.index], refiner, results.read_hair(frame.index))
+
+    open_preview(folder).write_changed(path, source, changed, redraw, report)
 
 
 def _find_changed(folder: Path, maps: MapSequence) -> set[int]:
@@ -158,16 +161,16 @@ def render_preview(
     source: Source,
     values: NDArray[np.uint8],
     refine_edges: EdgeRefiner,
-    hair: NDArray[np.uint8] | None = None,
+    hair: NDArray[np.uint8] | None,
 ) -> SegmentedFrame:
     """Return a segmented frame of the preview's size."""
     image = _resize(frame.image, preview_size(source))
     return refine_edges(frame.replace(image=image, load_image16=None), values, hair)
 
 
-def load_refiner(is_tracked: bool, edges: str = VideoOptions.edges) -> EdgeRefiner:
+def load_refiner(edges: str = VideoOptions.edges) -> EdgeRefiner:
     """Return the refiner of previews: their edges are refined unless they are `map`, and never a matte."""
-    return _load_refiner("map" if edges == "map" else "refined", is_tracked=is_tracked)
+    return _load_refiner("map" if edges == "map" else "refined")
 
 
 _load_refiner = cache(EdgeRefiner)
@@ -196,15 +199,14 @@ class Preview:
         path: Path,
         source: Source,
         changed: Collection[int],
-        get_map: Callable[[int], NDArray[np.uint8]],
-        refiner: EdgeRefiner,
+        redraw: Callable[[Frame], SegmentedFrame],
         report: Callable[[int, int], object],
     ) -> None:
-        """Write the preview with other probability maps, times 255, at the changed positions."""
+        """Write the preview with the frames at the changed positions drawn again."""
 
         def render(frame: Frame, values: NDArray[np.uint8]) -> SegmentedFrame:
             if frame.index in changed:
-                return render_preview(frame, source, get_map(frame.index), refiner)
+                return redraw(frame)
             return SegmentedFrame.from_frame(frame, probability_from_uint8(values))
 
         output = _create_format(source, has_audio=False)

@@ -110,13 +110,13 @@ def segment(
         results, total = Results(job_results(folder), options.threshold), source.count
         report(0, total)
         stream = stream or _load_stream(options)
-        with create_preview(folder, source, stream.tracks) as add_to_preview:
+        with create_preview(folder, source, results) as add_to_preview:
 
             def show(frame: Frame) -> None:
-                add_to_preview(frame, results.main_maps[next(positions)])
+                add_to_preview(frame)
                 report(len(results), total)
 
-            frames, positions = LimitedFrames(source, limits), itertools.count()
+            frames = LimitedFrames(source, limits)
             with Store(frames, results, options, stream, point=point, folder=folder / WORK) as store:
                 store.fill(show)
     return JobSummary(len(results), *source.size, float(source.fps), join_warnings(caught))
@@ -138,15 +138,15 @@ def upgrade(folder: Path, corrections: list[dict[str, Any]], threshold: float, l
 
 def _write_preview(folder: Path, source: FrameSource) -> int:
     """Write the preview of a job whose results were not computed here; return the number of frames."""
-    results = Results.open(job_results(folder))
-    maps, count = results.at_step(0).main_maps, 0
-    plan(WRITING, len(maps))
-    with create_preview(folder, source, results.is_tracked) as add_to_preview:
-        for count, (frame, values) in enumerate(zip(source, maps, strict=False), start=1):
-            add_to_preview(frame, values)
+    results = Results.open(job_results(folder)).at_step(0)
+    total, count = len(results), 0
+    plan(WRITING, total)
+    with create_preview(folder, source, results) as add_to_preview:
+        for count, frame in enumerate(itertools.islice(source, total), start=1):
+            add_to_preview(frame)
             advance(WRITING, count)
-        if count < len(maps):
-            raise InputError(f"video: has {count} frames, but its masks are of {len(maps)}; submit the original video")
+        if count < total:
+            raise InputError(f"video: has {count} frames, but its masks are of {total}; submit the original video")
     return count
 
 

@@ -16,7 +16,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import ANCHOR_INTERVAL
-from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Window, find_outline, find_window, join_windows, locate_window, probability_from_uint8
 from isomer.media import Frame, SegmentedFrame
@@ -47,7 +46,7 @@ _PART_STEP = 32  # the part of a frame that has this grid moves by so many cells
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
-# The tracker's outline runs inside loose hair. Where a second run takes back all that is too much, its odds are raised.
+# The outline of a map runs inside loose hair. Where a second run takes back all that is too much, its odds are raised.
 _HAIR_ODDS = 1.65
 _WITH_HAIR = np.array([round(255 * _HAIR_ODDS * n / (_HAIR_ODDS * n + 255 - n)) for n in range(256)], np.uint8)
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
@@ -61,19 +60,11 @@ class EdgeRefiner:
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it. Bars never have any.
         keeps_network: Whether to use a network that stays in the process, for many short tasks in turn.
-        is_tracked: Whether the maps are the tracker's. They have weights of their own, which trust them more.
     """
 
     def __init__(
-        self,
-        edges: str,
-        runtime: Runtime = Runtime(),
-        window: Window | None = None,
-        keeps_network: bool = False,
-        *,
-        is_tracked: bool = False,
+        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, keeps_network: bool = False
     ) -> None:
-        self._is_tracked = is_tracked
         self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
 
     def __call__(self, frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
@@ -81,13 +72,13 @@ class EdgeRefiner:
         return self._refine(frame, values, hair, EdgeMemory())
 
     def start_video(self) -> Callable[[Frame, Image, Image | None], SegmentedFrame]:
-        """Return a refiner for the frames of one video, in order; each knows the one before."""
+        """Return a refiner for the frames of one video, in order; each knows the one before, except at an anchor."""
         positions, memory = count(), EdgeMemory()
         picture: Window | None = None
 
         def refine(frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
             nonlocal picture
-            if next(positions) % get_memory_length(self._is_tracked) == 0 or frame.picture != picture:
+            if next(positions) % ANCHOR_INTERVAL == 0 or frame.picture != picture:
                 memory.clear()
             picture = frame.picture
             return self._refine(frame, values, hair, memory)
@@ -120,7 +111,7 @@ class EdgeRefiner:
 
     @cached_property
     def _network(self) -> NetworkFunction:
-        return (_load_once if self._keeps_network else _load)(self._runtime, self._is_tracked)
+        return (_load_once if self._keeps_network else _load)(self._runtime)
 
     def _estimate(
         self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory
@@ -134,7 +125,7 @@ class EdgeRefiner:
         hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
         size = image.size[0] // cell, image.size[1] // cell
         hair = np.asarray(cv2.resize(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), size), np.uint8)
-        rough = _WITH_HAIR[values] if is_matte and finer < cell and self._is_tracked else values
+        rough = _WITH_HAIR[values] if is_matte and finer < cell else values
         grid = self._run(image, rough, hair, cell, memory)
         alpha = enlarge(grid, image)
         if finer < cell and not is_matte:
@@ -189,7 +180,7 @@ class EdgeRefiner:
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, alpha[box], min_weight)
-            if self._is_tracked and self._edges != "matte" and not is_finer:
+            if self._edges != "matte" and not is_finer:
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if not is_finer:
             memory.keep(inputs, alpha)
@@ -208,26 +199,17 @@ class EdgeRefiner:
             if carried:
                 batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
             outputs = self._network(batch)[0][: len(some)]
-            if carried and self._is_tracked:
+            if carried:
                 outputs[:, 0] = carried.slow_patches(some, outputs[:, 0])
             yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS)
-
-
-def get_memory_length(is_tracked: bool) -> int:
-    """Return the number of frames after which the edges begin anew, so that a frame needs only these.
-
-    Outlines may jump there. That happens less often on the tracker's maps, which have no mistakes to get rid of.
-    """
-    return ANCHOR_INTERVAL if is_tracked else MAX_KEY_DISTANCE
 
 
 def _cut_out(values: Image, frame: Frame, window: Window) -> Image:
     return np.asarray(cv2.resize(values, frame.size), np.uint8)[window]
 
 
-def _load(runtime: Runtime, is_tracked: bool) -> NetworkFunction:
-    threads = max(usable_cores() // 4, 1)
-    return load_network("edges", runtime, "tracked" if is_tracked else "", threads=threads, is_light=True)
+def _load(runtime: Runtime) -> NetworkFunction:
+    return load_network("edges", runtime, threads=max(usable_cores() // 4, 1), is_light=True)
 
 
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network

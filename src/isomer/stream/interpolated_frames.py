@@ -46,8 +46,9 @@ def interpolate_frames(
         has_faint_bystanders: Whether the maps have only a trace of them.
     """
     before: list[_KeyMap] = []  # of the main object, and of all objects if that differs
+    last_hair: Probability | None = None
     for key_frame, probability in key_frames:
-        frame, interval = fetch(key_frame.frame), key_frame.interval
+        frame, interval, hair = fetch(key_frame.frame), key_frame.interval, key_frame.hair
         neighbors = [link for link in (key_frame.to_next, interval and interval.backward) if link]
         main, everything = keep_main_object(probability), probability
         if bystanders and has_faint_bystanders:
@@ -62,10 +63,11 @@ def interpolate_frames(
             assert interval is not None
             between = interval.between.take(number)
             between = between._replace(frame=fetch(between.frame))
-            yield _to_frame_maps(between.frame, [_fill(refiner, between, *pair) for pair in pairs], starts_shot=False)
+            carried = None if hair is None or last_hair is None else interpolate_frame(last_hair, hair, between)
+            yield _to_frame_maps(between.frame, [_fill(refiner, between, *pair) for pair in pairs], carried)
             del between
-        yield _to_frame_maps(frame, [key_map.detailed for key_map in after], key_frame.starts_shot)
-        before = after
+        yield _to_frame_maps(frame, [key_map.detailed for key_map in after], hair, key_frame.starts_shot)
+        before, last_hair = after, hair
         del key_frame, frame
 
 
@@ -102,6 +104,10 @@ def measure_doubt(first: Probability, last: Probability, between: IntermediateFr
     return cv2.mean(1 - np.maximum(between.to_before.confidence, between.to_after.confidence), outline)[0]
 
 
-def _to_frame_maps(frame: Frame, maps: list[Probability], starts_shot: bool) -> FrameMaps:
+def _to_frame_maps(
+    frame: Frame, maps: list[Probability], hair: Probability | None, starts_shot: bool = False
+) -> FrameMaps:
     values = [probability_to_uint8(probability) for probability in maps]
-    return FrameMaps(frame, values[-1], values[0], starts_shot)
+    return FrameMaps(
+        frame, values[-1], values[0], starts_shot, hair=None if hair is None else probability_to_uint8(hair)
+    )

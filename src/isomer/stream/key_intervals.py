@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval, KeyFrameMatcher
+from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.stream.network_input import NetworkInput, PreparedFrame
 
@@ -22,6 +23,7 @@ class KeyFrame(NamedTuple):
         starts_shot: Whether it is the first frame of a shot.
         is_anchor: Whether the memory starts anew here, see `isomer.flow.ANCHOR_INTERVAL`.
         to_next: Correspondence to the next key frame of the shot, once `add_next` has waited for that.
+        hair: Its coarse map of hair and fur, once the network has run; None if the model does not tell.
     """
 
     frame: Frame
@@ -31,6 +33,7 @@ class KeyFrame(NamedTuple):
     starts_shot: bool
     is_anchor: bool
     to_next: Correspondence | None = None
+    hair: Probability | None = None
 
 
 def group_by_key_frame(frames: Iterable[PreparedFrame], matcher: KeyFrameMatcher | None) -> Iterator[KeyFrame]:

@@ -11,10 +11,11 @@ from pathlib import Path
 from typing import NamedTuple, TypeVar
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.correspondence import KeyFrameMatcher
-from isomer.masks import Probability, Window, window_size
+from isomer.masks import Probability, Window, probability_to_uint8, window_size
 from isomer.media import Frame
 from isomer.media.frame import HD_FRAME, LARGE_FRAME
 from isomer.objects.tracking.filling import Filler
@@ -133,7 +134,9 @@ class VideoLoop(Stages):
 
         def recall(key: KeyFrame, predict: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
             backward = key.interval.backward if key.interval and not key.is_anchor else None
-            return key, self._memory.update(key.network_input, predict, backward, key.distance)
+            probability = self._memory.update(key.network_input, predict, backward, key.distance)
+            hair = self._memory.find_hair(key.network_input, networks.features) if networks.features else None
+            return key._replace(hair=hair), probability
 
         needs_matches = preset.smoothing or preset.key_interval > 1 or preset.appearance or preset.detail
         matcher = KeyFrameMatcher(preset.size) if needs_matches else None
@@ -154,13 +157,16 @@ class VideoLoop(Stages):
         networks, preset, has_objects = self._networks, self._preset, self._task.has_objects
         age = 0  # of the memory, in frames
         last: Probability | None = None
+        hair: NDArray[np.uint8] | None = None  # the newest; it is coarse enough to hold for the next frames
 
         def predict(request: Request) -> Probability:
-            nonlocal age, last
+            nonlocal age, last, hair
             frame, earlier, backward, distance = request
             age = age + distance if backward and age + distance < ANCHOR_INTERVAL else 0
             inputs = networks.inputs.create_input(frame, earlier)
             rough = self._memory.update(inputs, partial(networks.predict, inputs), backward if age else None, distance)
+            if networks.features:
+                hair = probability_to_uint8(self._memory.find_hair(inputs, networks.features))
             if self._task.covers_changes:
                 rough = add_all_traces(rough) if preset.has_faint_bystanders else rough
             elif not has_objects:
@@ -172,7 +178,7 @@ class VideoLoop(Stages):
             return last
 
         maps = follow_live(frames, predict, KeyFrameMatcher(preset.size), self._max_step, self._task.covers_changes)
-        return self.enter_context(closing(maps))
+        return (item._replace(hair=hair) for item in self.enter_context(closing(maps)))
 
     def _fetch(self, frame: Frame) -> Frame:
         return self._parking.fetch(frame) if self._parking else frame.replace()

@@ -15,8 +15,10 @@ from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence, extend
 from isomer.flow.key_frames import MAX_KEY_DISTANCE
-from isomer.flow.warp import resize_map, warp_backward
+from isomer.flow.warp import carry_map, resize_map, warp_backward
 from isomer.masks import Logits, Probability
+from isomer.networks.hair import find_hair_in_frame
+from isomer.runtime.shared_dinov2 import FrameFeatures
 from isomer.stream.network_input import NetworkInput
 from isomer.stream.screen_text import leave_out_page
 from isomer.stream.second_opinion import AppearanceFunction, add_logits, follow_logits
@@ -72,6 +74,7 @@ class MapMemory:
         self._executor = executor
         self._last_map: Probability = np.zeros((1, 1), np.float32)  # of the main network, in the key frame before
         self._map: _Recalled | None = None
+        self._hair: Probability | None = None  # in the frame of that map
         self._opinion: _Recalled | None = None
 
     @timed("memory")
@@ -99,6 +102,14 @@ class MapMemory:
         if opinion is not None:
             probability = add_logits(probability, opinion)
         return leave_out_page(probability, inputs.images[0])
+
+    def find_hair(self, inputs: NetworkInput, features: FrameFeatures) -> Probability:
+        """Return the map of hair of the key frame of the last `update`; call it after each."""
+        assert self._map is not None
+        if self._map.link and self._hair is not None:
+            return carry_map(self._hair, self._map.link.flow)
+        self._hair = find_hair_in_frame(features.recall(inputs.images[0]), self._map.result)
+        return self._hair
 
     def _start_appearance(self, inputs: NetworkInput) -> Callable[[], Logits] | None:
         """Return a function that waits for the appearance network; None if there is none."""

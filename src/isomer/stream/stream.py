@@ -110,7 +110,7 @@ class Stream:
     ) -> Generator[SegmentedFrame, None, None]:
         """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None."""
         is_tracked, ahead = self.tracks and not is_live, 0 if is_live else min(self._options.ahead, 1)
-        refine_edges = self._networks.edges[is_tracked].start_video()
+        refine_edges = self._networks.edges.start_video()
 
         def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
             frame = refine_edges(maps.frame, maps.values, maps.hair)

@@ -12,11 +12,13 @@ from isomer.objects.likeness import load_describer
 from isomer.options import MIN_APPEARANCE, SegmenterOptions
 from isomer.runtime import Runtime, create_backend
 from isomer.runtime.machine import usable_cores
+from isomer.runtime.shared_dinov2 import FrameFeatures, SharedDinov2Backend
 from isomer.stream.detail import DetailRefiner
 from isomer.stream.edge_refiner import EdgeRefiner
 from isomer.stream.inference import BatchRunner
 from isomer.stream.network_input import InputBuilder, NetworkInput, limit_size
 from isomer.stream.second_opinion import load_appearance_network
+from isomer.weights import DEFAULT_MODEL
 
 
 class StreamNetworks:
@@ -25,12 +27,13 @@ class StreamNetworks:
     Attributes:
         inputs: Selects key frames, and creates the main network's inputs.
         main: Runs the main network.
+        features: Has DINOv2's features of its inputs; None for another model than the default.
         second_opinion: Runs the earlier model's second network; None without it.
         sam: The tracker's network; None without tracking.
         detect: Runs the detector for the tracker; None if the quality does without it, or it cannot be had.
         describe: Reads the objects that return, to tell who is who.
         detail: Adds limbs and gaps.
-        edges: Draws the edges, by whether the maps are the tracker's; each loads its network when it is used.
+        edges: Draws the edges; it loads its network when it is used.
 
     Raises:
         InputError: The model or the device does not exist.
@@ -48,6 +51,11 @@ class StreamNetworks:
         estimator = create_flow(preset.flow, runtime) if isinstance(preset.flow, str) else preset.flow
         self.inputs = InputBuilder(estimator, preset, backend.stride, options.max_step)
         self.main = BatchRunner(backend, options.batch, preset.views)
+        self.features: FrameFeatures | None = None
+        if isinstance(backend, SharedDinov2Backend):
+            self.features = backend.features
+        elif isinstance(options.backend, str) and preset.model == DEFAULT_MODEL:  # PyTorch keeps its own to itself
+            self.features = FrameFeatures(runtime)
         side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
         self.second_opinion = load_appearance_network(runtime, side) if preset.appearance else None
         self.detail = DetailRefiner(preset.detail, runtime, preset.detail_network, is_parallel=bool(preset.tracking))
@@ -55,10 +63,7 @@ class StreamNetworks:
         seeks_objects = preset.tracking and preset.seeks_objects
         self.detect = try_detector(runtime, "quality best finds fewer things") if seeks_objects else None
         self.describe = load_describer(runtime)
-        self.edges = {
-            is_tracked: EdgeRefiner(options.edges, runtime, options.window, is_tracked=is_tracked)
-            for is_tracked in (False, True)
-        }
+        self.edges = EdgeRefiner(options.edges, runtime, options.window)
 
     def predict(self, inputs: NetworkInput) -> Probability:
         """Return the main network's map of one frame."""
@@ -69,7 +74,7 @@ class StreamNetworks:
         size = self.inputs.network_size(width, height)
         self.main.warm_up(*size)
         self.detail.warm_up()
-        self.edges[self.sam is not None].warm_up()
+        self.edges.warm_up()
         if self.second_opinion:
             blank = np.zeros((*size[::-1], 3), np.uint8)
             self.second_opinion(blank, blank)

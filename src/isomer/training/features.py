@@ -11,8 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.runtime import Runtime
-from isomer.runtime.network import NetworkFunction, load_network
-from isomer.runtime.shared_dinov2 import compute_features
+from isomer.runtime.shared_dinov2 import FrameFeatures
 from isomer.system.files import atomic_path, report_write_errors
 
 
@@ -27,7 +26,7 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
     if path:
         with suppress(OSError, ValueError, EOFError):
             return np.asarray(np.load(path), np.float16)
-    features = compute_features(_load_dinov2(width, height), frame).astype(np.float16)
+    features = _load_dinov2(width, height)(frame).astype(np.float16)
     if path:
         with report_write_errors(path), atomic_path(path) as temporary, temporary.open("wb") as file:
             np.save(file, features)
@@ -35,6 +34,6 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
 
 
 @cache
-def _load_dinov2(width: int, height: int) -> NetworkFunction:
+def _load_dinov2(width: int, height: int) -> FrameFeatures:
     """Return a network for one size. A single one keeps only a few sizes compiled, and would load them in turn."""
-    return load_network("dinov2", Runtime(device="cpu"), threads=1)
+    return FrameFeatures(Runtime(device="cpu"), threads=1)

@@ -129,7 +129,7 @@ NETWORKS = {
             256,
             ("float32", "int8"),
         ),
-        NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx", "edges_tracked.onnx"), 384),
+        NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx",), 384),
         NetworkSpec(
             "appearance", "keeps objects whole", NON_COMMERCIAL, ("appearance.onnx",), 256, ("float32", "bfloat16")
         ),
@@ -137,7 +137,7 @@ NETWORKS = {
             "dinov2",
             "describes what is seen",
             APACHE,
-            ("dinov2.onnx", "dinov2_salience.npy"),
+            ("dinov2.onnx", "dinov2_salience.npy", "dinov2_hair.npy"),
             256,
             ("float32", "bfloat16", "int8"),
             quantized=("dinov2.onnx",),

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou
-from isomer.networks.hair import forget_far_hair, spread_hair
+from isomer.networks.hair import forget_far_hair, widen_hair
 from isomer.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 from isomer.objects.geometry import Box, Point, box_around, draw_box, spread_points
 
@@ -24,7 +24,6 @@ _TIGHT_MARGIN, _MIN_SPACE = 0.08, 8  # the same for a small close-up, and the pi
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
-_HAIR_POWER = 1.5  # lowers doubtful answers, which are mostly bare skin or dark cloth
 _BIAS = np.float32(0.3)  # added to all logits: at this size the network's masks are slightly too small
 
 
@@ -157,7 +156,7 @@ class CloseUp:
         """Return the map of hair of the frame in some shape, given that of its objects."""
         cells, size = self._sam.find_hair(self._features), shape[::-1]
         inside = cv2.resize(self._crop(united, 4 * len(cells)), cells.shape, interpolation=cv2.INTER_AREA)
-        wider = cv2.dilate(spread_hair(cells * inside, inside), np.ones((3, 3), np.uint8)) ** _HAIR_POWER
+        wider = widen_hair(cells, inside)
         hair = cv2.warpAffine(wider, self._to_frame(len(cells), shape), size, borderMode=cv2.BORDER_REPLICATE)
         return forget_far_hair(hair, cv2.resize(united, size, interpolation=cv2.INTER_AREA))
 
