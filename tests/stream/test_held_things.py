@@ -68,6 +68,17 @@ def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
     assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
 
 
+@pytest.mark.parametrize(("later", "is_kept"), [(0.8, True), (0.55, False)])
+def test_a_thing_counts_if_most_votes_show_it_clearly(later, is_kept):
+    player, bag = np.zeros((2, 200, 300), bool)
+    player[50:150, 20:80] = bag[90:120, 80:120] = True
+    votes = {n: np.float32(player + value * bag) for n, value in enumerate([0.9, 0.9, later, later, later])}
+    players = dict.fromkeys(votes, player)
+    dispute = Dispute(votes, players, players, is_missing=True)
+    assert dispute.is_serious
+    assert dispute.is_settled_by(dict.fromkeys(votes, bag)) == is_kept
+
+
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):
     class Unsure(ColorBackend):
         def start(self, frames, flows):

@@ -84,7 +84,10 @@ class Dispute:
         return np.where(is_near, -np.logaddexp(-logits, excess), logits)
 
     def is_settled_by(self, outlined: Mapping[int, Mask]) -> bool:
-        """Whether the tracked result of `outline` pleases half of the votes that have asked, and all on the whole."""
+        """Whether the tracked result of `outline` pleases half of the votes that have asked, and all on the whole.
+
+        The votes have to show most of a thing clearly. They waver on one that only lies behind a gap between limbs.
+        """
         changed = {}
         for n, mask in self.masks.items():
             new = outlined.get(n, np.zeros_like(mask))
@@ -97,7 +100,11 @@ class Dispute:
             gains[n] > 0 and coverage(np.logical_or(*changed[n]), region) > _MIN_FIT
             for n, region in self.regions.items()
         )
-        return bool(settled >= max(_MIN_SETTLED, len(self.regions) / 2) and sum(gains.values()) > 0)
+        if settled < max(_MIN_SETTLED, len(self.regions) / 2):
+            return False
+        if self.is_missing:
+            return bool(np.median(np.concatenate([self.votes[n][added] for n, (added, _) in changed.items()])) > _SHOWN)
+        return bool(sum(gains.values()) > 0)
 
     def _find_region(self, position: int) -> Mask:
         vote, mask, drawn = self.votes[position], self.masks[position], self.drawn[position]

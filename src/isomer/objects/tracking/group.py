@@ -331,8 +331,6 @@ class ObjectGroup:
         if not dispute.is_settled_by(new.read_masks(dispute.masks)):
             return False
         if is_missing:
-            if not self.gather(new).is_lively:  # then it only lies near
-                return False
             self.tracks.append(new)
         else:  # the frames before the first key frame are finished, so the change begins after it
             new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
