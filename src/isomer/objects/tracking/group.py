@@ -331,6 +331,10 @@ class ObjectGroup:
         if not dispute.is_settled_by(new.read_masks(dispute.masks)):
             return False
         if is_missing:
+            # Otherwise a refused candidate would come back as a thing. No vote is certain of a small one.
+            is_large = np.count_nonzero(logits > 0) > TRACKING.min_area * np.count_nonzero(dispute.masks[position])
+            if is_large and not self.gather(new).is_lively:
+                return False
             self.tracks.append(new)
         else:  # the frames before the first key frame are finished, so the change begins after it
             new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
