@@ -130,11 +130,11 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
     load_sam2.cache_clear()
     assert run("objects clip --commercial --end 1 -o clip.isomer.json") == 0
-    assert run("correct clip.isomer.json --add 0.1,0.75@0") == 0
+    assert run("correct clip.isomer.json --remove 0.37,0.47@0") == 0  # the person, whom any weights find
     assert run("segment clip.isomer.json --objects --format masks coco -o out") == 0
     assert opened >= {"sam2", "isomer_dinov2", "free_detail"}
     assert all(NETWORKS[name].license.allows_commercial_use for name in opened)
-    assert read_gray(next(Path("out").glob("*_masks/*1.png")))[144, 32] == 255
+    assert read_gray(next(Path("out").glob("*_masks/*1.png")))[90, 118] == 0
 
 
 @pytest.mark.parametrize("quality", ["fast", pytest.param("default", marks=pytest.mark.heavy)])
