@@ -68,7 +68,7 @@ def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
     assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
 
 
-@pytest.mark.parametrize(("later", "is_kept"), [(0.8, True), (0.55, False)])
+@pytest.mark.parametrize(("later", "is_kept"), [(0.85, True), (0.6, False)])
 def test_a_thing_counts_if_most_votes_show_it_clearly(later, is_kept):
     player, bag = np.zeros((2, 200, 300), bool)
     player[50:150, 20:80] = bag[90:120, 80:120] = True

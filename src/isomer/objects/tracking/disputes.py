@@ -26,6 +26,7 @@ _LINKED = 0.35  # probability from which on a pixel joins clear ones; a vote is 
 # Number and fraction of the votes that have to ask. A thing is often hidden or blurred.
 _MIN_MISSING, _MIN_EXCESS = (2, 0.4), (3, 0.75)
 _MIN_SETTLED = 2  # number of votes whose dispute a new outline has to settle
+_SURE = 0.8  # median probability that the votes give to a thing
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
 _MIN_AREA = 0.01  # of a disputed region beyond that seam, as a fraction of that of the object
 _MIN_FIT = 0.3  # IoU of a disputed region with the change that SAM 2 proposes for it
@@ -103,7 +104,7 @@ class Dispute:
         if settled < max(_MIN_SETTLED, len(self.regions) / 2):
             return False
         if self.is_missing:
-            return bool(np.median(np.concatenate([self.votes[n][added] for n, (added, _) in changed.items()])) > _SHOWN)
+            return bool(np.median(np.concatenate([self.votes[n][added] for n, (added, _) in changed.items()])) > _SURE)
         return bool(sum(gains.values()) > 0)
 
     def _find_region(self, position: int) -> Mask:
