@@ -50,7 +50,7 @@ data:
   workers: 0
 optimizer:
   name: muon
-  steps: 10000  # about 12 hours on one core
+  steps: 11000  # about 13 hours on one core
   batch: 16  # on one CPU thread PyTorch's fast convolutions need 16 or more
   learning_rate: 3e-3
   encoder_learning_rate: 3e-3  # what is trained of the encoders starts from random weights

@@ -18,6 +18,7 @@ _COARSE = 4  # pixels per cell of a field
 # Prominence from which an object at rest is a main one beside others that move.
 _NEAR: dict[Kind, float] = {"person": 0.09, "animal": 0.09, "vehicle": 0.25, "thing": 0.2}
 _SPECK = 2 / _NEAR["person"]  # a person at rest is a main object beside moving ones of half the prominence
+_TOGETHER = 0.7  # fraction of the companions that move when their leading object does
 _IN_STEP = 0.6  # fraction of the further moving objects that keep pace with another, as cars on a road do
 _DRAGGING = 0.35  # fraction of the moving animals and vehicles with which hands, a blanket, water or dust move
 _MIN_PROMINENCE = 0.008  # below it, it is unknown whether an object at rest is the main one
@@ -29,6 +30,8 @@ def choose_moving(rng: np.random.Generator, composition: Composition) -> set[int
     if composition.lead is None or rng.random() < (0.4 if count == 1 else 0.1):
         return set()
     moving = {composition.lead if rng.random() < 0.75 else int(rng.integers(count))}
+    if composition.companion is not None and composition.lead in moving and rng.random() < _TOGETHER:
+        moving.add(composition.companion)
     while rng.random() < 0.3:
         moving.add(int(rng.integers(count)))
     return moving

@@ -17,7 +17,8 @@ from isomer.synthetic.photographs import Photographs
 from isomer.synthetic.scene import Image
 
 _KINDS: dict[Kind, float] = {"person": 0.45, "animal": 0.25, "vehicle": 0.15, "thing": 0.15}  # fractions of the cutouts
-_FOREGROUND = 0.3  # fraction of the people and animals before which something lies near the camera
+_FOREGROUND = 0.35  # fraction of the people and animals before which something lies near the camera
+_ACCOMPANIED = 0.25  # fraction of the leading objects beside which is another of their kind
 _HELD = 0.5  # fraction of the leading people who hold a thing
 _TOUCHED = 0.35  # fraction of the leading people and animals who have furniture or a picture behind them
 _PETTED = 0.3  # fraction of the leading animals to which somebody reaches from outside the frame
@@ -71,6 +72,8 @@ class _Builder:
         elif draw > 0.25:  # so some photographs' own objects are bystanders
             self.add_lead(reflection)
         lead = len(self.kinds) - 1
+        if is_accompanied := rng.random() < _ACCOMPANIED:
+            self.add_companion(lead)
         if rng.random() < 0.35:
             self.add_row("vehicle" if rng.random() < 0.3 else "person")
         for _ in range(rng.choice(4, p=(0.45, 0.3, 0.15, 0.1))):
@@ -78,7 +81,7 @@ class _Builder:
             self.add_object(kind, self.draw_extent(0.14, 0.6), rng.uniform(0, 1), rng.uniform(0.3, 0.75))
         if rng.random() < 0.3:
             self.add_scenery()
-        return self.surround(*images, lead=lead)
+        return replace(self.surround(*images, lead=lead), companion=lead + 1 if is_accompanied else None)
 
     def build_slide(self) -> Composition:
         """Create a slide with a photograph, and with the speaker's camera in a corner."""
@@ -234,6 +237,14 @@ class _Builder:
         center = (width * self.rng.normal(0.5, 0.1), height + 3 - scale * h / 2)
         self.sprites.append(self.place(cutout, scale * max(w, h), center, 0.0))
 
+    def add_companion(self, lead: int) -> None:
+        """Add an object like the leading one beside it, on about the same ground and often smaller."""
+        rng, (width, height) = self.rng, self.size
+        left, top, w, h = cv2.boundingRect(next(sprite for sprite in self.sprites if sprite.owner == lead).alpha)
+        x = rng.uniform(0.6, 0.9) if 2 * left + w < width else rng.uniform(0.1, 0.4)
+        y = (top + h * rng.uniform(0.4, 0.7)) / height
+        self.add_object(self.kinds[lead], max(w, h, 16) * rng.uniform(0.55, 1), x, y)
+
     def add_row(self, kind: Kind) -> None:
         """Add an audience or parked vehicles."""
         rng, count = self.rng, int(self.rng.integers(4, 13) if kind == "person" else self.rng.integers(2, 6))
@@ -352,14 +363,14 @@ class _Builder:
         rng, (width, height) = self.rng, self.size
         center = width * rng.uniform(0.1, 0.9), height * rng.uniform(0.85, 1.1)
         cutout, kind = self.read("thing")
-        if kind == "thing" and rng.random() < 0.5:
+        if kind == "thing" and rng.random() < 0.35:
             sprite = self.place(cutout, self.draw_extent(0.6, 1.2), center, rng.normal(0, 0.3))
             image, alpha = sprite.image, sprite.alpha
         else:
-            axes = 2 * width * rng.uniform(0.25, 1.2), 2 * height * rng.uniform(0.15, 0.4)
+            axes = 2 * width * rng.uniform(0.25, 1.5), 2 * height * rng.uniform(0.15, 0.5)
             alpha = np.zeros((height, width), np.uint8)
             cv2.ellipse(alpha, (center, axes, rng.normal(0, 12)), 255, -1, cv2.LINE_AA)
-            image = self.create_background()[0] if rng.random() < 0.6 else self.create_material()
+            image = self.create_background()[0] if rng.random() < 0.35 else self.create_material()
         self.sprites.append(Sprite(image, alpha, (center[0], 2.0 * height)))
 
     def create_surface(self) -> Image:
@@ -367,11 +378,17 @@ class _Builder:
         return props.draw_paint(self.rng, self.size) if self.rng.random() < 0.5 else self.create_material()
 
     def create_material(self) -> Image:
-        """Return an enlarged part of a thing, such as its cloth."""
-        cutout = self.read("thing")[0]
+        """Return the cloth of a thing or the fur of an animal, enlarged. Without a shape it is no object."""
+        rng, cutout = self.rng, self.read("animal" if self.rng.random() < 0.5 else "thing")[0]
         x, y, w, h = cutout.box
-        part = cutout.image[y + h // 3 : y + h - h // 3, x + w // 3 : x + w - w // 3]
-        return np.asarray(cv2.convertScaleAbs(cv2.resize(part, self.size), alpha=self.rng.uniform(0.3, 1)), np.uint8)
+        box = np.s_[y + h // 2 : y + h, x : x + w]  # faces are in the upper half
+        depth = cv2.distanceTransform(np.pad(cutout.mask[box], 1), cv2.DIST_C, 3)[1:-1, 1:-1]
+        _, radius, _, (column, row) = cv2.minMaxLoc(depth)
+        reach = max(int(radius) - 1, 0)
+        part = cutout.image[box][row - reach : row + reach + 1, column - reach : column + reach + 1]
+        scale = max(self.size) / len(part) * rng.uniform(0.35, 1)
+        placement = similarity(rng.uniform(-np.pi, np.pi), scale, (reach, reach), (self.size[0] / 2, self.size[1] / 2))
+        return np.asarray(cv2.convertScaleAbs(self.warp(part, placement), alpha=rng.uniform(0.3, 1)), np.uint8)
 
     def add_scenery(self) -> None:
         """Add posts, a rail or a bush of another photograph before the objects."""

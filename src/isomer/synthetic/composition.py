@@ -42,6 +42,7 @@ class Composition:
     sources: tuple[str, ...]  # files of the images
     # An image and its alpha that lie on the screen, such as a name bar. What they hide still counts in masks.
     overlay: tuple[Image, Mask] | None = None
+    companion: int | None = None  # index of an object that often moves when the leading one does
     is_screen: bool = False  # whether it is the recording of a screen, which has no camera to move
 
     def render(self) -> tuple[Image, Mask]:

@@ -45,12 +45,17 @@ def find_hands(image: Image, alpha: Mask) -> list[Point]:
 
 
 def draw_rod(rng: np.random.Generator, size: tuple[int, int], grip: Point, angle: float, extent: float) -> Mask:
-    """Return the mask of a rod for a person of some extent. It may end in heads, as clubs, barbells and guitars do."""
+    """Return the mask of a rod for a person of some extent. It may have heads, as clubs and barbells do, or a flag."""
     mask, direction = np.zeros(size[::-1], np.uint8), _to_vector(angle)
-    length, thickness = extent * rng.uniform(0.4, 1.5), max(extent * np.exp(rng.uniform(-4.4, -2.8)), 1.5)
+    length, thickness = extent * rng.uniform(0.4, 1.5), max(extent * np.exp(rng.uniform(-4.8, -2.8)), 1)
     start = grip - direction * length * (rng.uniform(0.3, 0.5) if rng.random() < 0.3 else 0.06)
     _fill_rectangle(mask, start + direction * length / 2, (length, thickness), angle)
     axes = extent * np.exp(rng.uniform(-2.8, -0.9)) * np.array([rng.uniform(0.5, 1.5), 1])
+    if rng.random() < 0.12:
+        along, across = extent * rng.uniform(0.25, 0.6, 2)
+        beside = _to_vector(angle + rng.choice((-1, 1)) * np.pi / 2) * across / 2
+        _fill_rectangle(mask, start + direction * (length - along / 2) + beside, (along, across), angle)
+        return mask
     for end in (start + direction * length, start)[: rng.choice(3, p=(0.4, 0.48, 0.12))]:
         cv2.ellipse(mask, (end.tolist(), axes.tolist(), np.degrees(angle)), 255, -1, cv2.LINE_AA)
     return mask
