@@ -29,6 +29,7 @@ _COMPANION = 0.08  # fraction with a second object in the mask
 _SHADOW = 0.25  # fraction with a shadow or a reflection
 _OCCLUDED = 0.12  # fraction with poles or twigs in front, of those that are far from the camera
 _PRINTED = 0.35  # fraction of all samples with prints, badges and straps on the object
+_BLURRED = 0.4  # fraction whose map is mostly the blurred mask: a tracker's maps have all parts, and no wrong ones
 _NEAR = 0.35  # share of the frame from which on a close-up is of an object near the camera
 _MIN_IOU = 0.55  # of a rough map with the mask; below it the map shows another object, which is no matter of detail
 _MIN_RECALL = 0.8  # from maps that lack more of the mask, the network would learn to add whatever stands out
@@ -114,7 +115,7 @@ def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) 
     """Return the part around the object of a random example, stretched to a square."""
     image, mask, rough, cues, share = examples[int(rng.integers(len(examples)))]
     needed = max(_MIN_IOU * np.maximum(mask, rough).sum(), _MIN_RECALL * mask.sum())
-    if np.minimum(mask, rough).sum() < needed or rng.random() < 0.1:
+    if np.minimum(mask, rough).sum() < needed or rng.random() < _BLURRED:
         blurred = cv2.GaussianBlur(mask, (0, 0), rng.uniform(0.01, 0.05) * np.sqrt(np.count_nonzero(mask)))
         weight = rng.uniform(0, 0.5)
         rough = (weight * rough + (1 - weight) * blurred).astype(np.uint8)
