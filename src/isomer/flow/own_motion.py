@@ -4,36 +4,27 @@ from __future__ import annotations
 
 import cv2
 import numpy as np
-from numpy.typing import NDArray
 
 from isomer.flow.correspondence import Correspondence
-from isomer.flow.dis import DISFlow
+from isomer.flow.rigid_motion import fit_motion, measure_deviation
 from isomer.flow.warp import pixel_grid, resize_map
-from isomer.masks import Mask
+from isomer.masks import WHOLE, Mask
 
-_SHORT_SIDE = 160  # of the flow, in pixels
-_GRID = 6  # pixels between the points of the camera's motion; with the few of `motion_cues`, scenery seems to move
+_POINTS = 36  # per side of the grid that gives the camera's motion; with few, scenery seems to move
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
 _MARGIN = 0.15  # around a mask, as a fraction of the square root of its area, into which its flow spills
 _TEXTURED = 0.1  # fraction of an area whose flow counts
 _MIN_APPEARED = 0.4  # fraction of a newcomer that the flow cannot explain; the rest is like the wall behind
-_MIN_DIFFERENCE = 4  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
+_MIN_DIFFERENCE = 6  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
-def find_own_motion(image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Mask:
-    """Return the pixels of an RGB image that move on their own toward a nearby frame, bool [h, w] of a small size."""
-    estimator = DISFlow(short_side=_SHORT_SIDE)
-    gray, other_gray = estimator.to_gray(image), estimator.to_gray(other)
-    source = pixel_grid(*gray.shape)
-    target = source + estimator.estimate_gray(gray, other_gray)
-    points = (values[::_GRID, ::_GRID].reshape(-1, 2) for values in (source, target))
-    camera = cv2.findHomography(next(points), next(points), cv2.LMEDS)[0]
-    if camera is None:
-        return np.zeros(gray.shape, bool)
-    expected = cv2.perspectiveTransform(source, camera)
-    speed = np.linalg.norm(target - expected, axis=2)
-    aligned = cv2.remap(other_gray, expected[..., 0], expected[..., 1], cv2.INTER_LINEAR, None, cv2.BORDER_REPLICATE)
-    speed *= cv2.blur(cv2.absdiff(gray, aligned), (9, 9)) > _MIN_DIFFERENCE
+def find_own_motion(link: Correspondence) -> Mask:
+    """Return the pixels that move on their own toward a nearby frame, at the size of the flow."""
+    everything = np.ones(link.confidence.shape, bool)
+    if (camera := fit_motion(link, everything, WHOLE, _POINTS)) is None:
+        return ~everything
+    difference, speed = measure_deviation(link, camera)
+    speed = speed * (cv2.blur(difference, (9, 9)) > _MIN_DIFFERENCE)
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
 
 

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.backdrop import align_neighbors
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.ridges import find_moving_ridges
-from isomer.masks import Mask, find_window
+from isomer.flow.rigid_motion import fit_motion
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask, Window, find_window, window_size
 
 _REACH = 2.0  # of the search, as a multiple of the square root of the object's area, which is the unit below
+_POINTS = 24  # per side of the grid of points that align two frames
 _MIN_LENGTH, _MIN_PIXELS = 0.45, 20  # of a clear line, in that unit and in pixels; half of it will do for others
 _MAX_BREAK, _MAX_START = 5, 8  # pixels that may be missing in a line, and between a clear one and the object
 _CLEAR, _FAINT = 0.85, 0.6  # fraction of its length on which a line shows
@@ -44,7 +46,7 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
     if not unit:
         return []
     window = find_window(mask, int(_REACH * unit))
-    backdrops = align_neighbors(frames, {other: frames.link(other, position) for other in others}, mask, window)
+    backdrops = list(_align_backdrops(frames, position, others, mask, window))
     if len(backdrops) < 3 or mask[window].all():
         return []
     image, inside = frames.frame(position).decoded.resize(mask.shape[::-1])[window], mask[window]
@@ -62,6 +64,24 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
             is_clear = near < _MAX_START and length > needed and shown > _CLEAR and clutter < _MAX_CLUTTER
             lines.append(Line(start + corner, end + corner, pixels + corner, bool(is_clear)))
     return lines
+
+
+def _align_backdrops(
+    frames: FrameWindow, position: int, others: Sequence[int], mask: Mask, window: Window
+) -> Iterator[NDArray[np.uint8]]:
+    """Yield a window of other frames as it would lie in the frame of a mask, so that the backdrop fits."""
+    for other in others:
+        link = frames.link(position, other)
+        inside = resize_map(mask.astype(np.float32), *link.confidence.shape) > 0
+        y, x = np.divide(inside.shape, mask.shape)
+        around = find_window(inside, int(_REACH * np.count_nonzero(inside) ** 0.5))
+        if (motion := fit_motion(link, ~inside, around, _POINTS)) is not None:
+            shrink = np.array([[x, 0, (x - 1) / 2], [0, y, (y - 1) / 2], [0, 0, 1]])
+            corner = np.array([[1, 0, window[1].start], [0, 1, window[0].start], [0, 0, 1]])
+            matrix, flags = np.linalg.inv(shrink) @ motion @ shrink @ corner, cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
+            image = frames.frame(other).decoded.resize(mask.shape[::-1])
+            aligned = cv2.warpPerspective(image, matrix, window_size(window), None, flags, cv2.BORDER_REPLICATE)
+            yield np.asarray(aligned, np.uint8)
 
 
 def _read_along(

@@ -50,11 +50,10 @@ def search_closely(shot: Shot, detect: Detect, names: Collection[str]) -> Iterat
 
 def detect_in_frame(shot: Shot, position: int, detect: Detect) -> list[Sighting]:
     """Return the detector's objects in a frame."""
-    image = shot.image(position)
-    moving = find_own_motion(image, shot.image(_find_neighbor(shot, position)))
-    return [
-        Sighting(position, found, _measure_motion(moving, found.box)) for found in remove_repetitions(detect(image))
-    ]
+    matcher, pair = KeyFrameMatcher(MAP_SIZE // 2), (position, _find_neighbor(shot, position))
+    moving = find_own_motion(matcher.link(*(matcher.gray(shot.frame(n)) for n in pair)))
+    detections = remove_repetitions(detect(shot.image(position)))
+    return [Sighting(position, found, _measure_motion(moving, found.box)) for found in detections]
 
 
 def is_named_again(obj: DetectedObject, shot: Shot, detect: Detect) -> bool:
