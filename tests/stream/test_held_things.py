@@ -63,20 +63,31 @@ def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
     player[50:150, 20:80] = club[98:102, 80:250] = club[90:110, 250:270] = True
     vote = np.float32(player | club)
     vote[:, 100:250:20] *= 0.45
-    assert iou(Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions[0], club) > 0.95
+    assert iou(Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions[0][0], club) > 0.95
     vote[club] = 0.6
     assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
 
 
-@pytest.mark.parametrize(("later", "is_kept"), [(0.85, True), (0.6, False)])
-def test_a_thing_counts_if_most_votes_show_it_clearly(later, is_kept):
-    player, bag = np.zeros((2, 200, 300), bool)
-    player[50:150, 20:80] = bag[90:120, 80:120] = True
-    votes = {n: np.float32(player + value * bag) for n, value in enumerate([0.9, 0.9, later, later, later])}
+@pytest.mark.parametrize(
+    ("place", "later", "is_kept"),
+    [("beside", 0.7, True), ("beside", 0.4, False), ("within", 0.99, True), ("within", 0.85, False)],
+)
+def test_a_thing_needs_surer_votes_where_it_may_be_a_gap(place, later, is_kept):
+    player, thing = np.zeros((2, 200, 300), bool)
+    player[50:150, 20:80] = thing[90:120, slice(80, 120) if place == "beside" else slice(35, 65)] = True
+    player &= ~thing
+    votes = {n: np.float32(player + value * thing) for n, value in enumerate([0.99, 0.99, later, later, later])}
     players = dict.fromkeys(votes, player)
     dispute = Dispute(votes, players, players, is_missing=True)
     assert dispute.is_serious
-    assert dispute.is_settled_by(dict.fromkeys(votes, bag)) == is_kept
+    assert dispute.is_settled_by(dict.fromkeys(votes, thing)) == is_kept
+
+
+def test_a_thing_in_each_hand_is_kept(color_sam):
+    cane = MovingBox((40, 190, 60), (40, 5), lambda n: (2 * n - 20, 120))
+    images, truths = render([PLAYER, CLUB, cane], 30)
+    frames = segment(images, HeldBackend())
+    assert min(measure_kept(frames, truths, n).mean() for n in (2, 3)) > 0.9
 
 
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):

@@ -6,15 +6,16 @@ golfer. What it has in excess is cut off. The votes only give the points: they a
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from statistics import median
 
+import cv2
 import numpy as np
 
 from isomer.masks import Logits, Mask, Probability, iou, touched_regions
-from isomer.objects.geometry import box_around, coverage, distance_to, largest_region, spread_points
+from isomer.objects.geometry import box_around, contact, coverage, distance_to, spread_points
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp
 from isomer.objects.tracking.newcomers import rank_frames
@@ -26,9 +27,12 @@ _LINKED = 0.35  # probability from which on a pixel joins clear ones; a vote is 
 # Number and fraction of the votes that have to ask. A thing is often hidden or blurred.
 _MIN_MISSING, _MIN_EXCESS = (2, 0.4), (3, 0.75)
 _MIN_SETTLED = 2  # number of votes whose dispute a new outline has to settle
-_SURE = 0.8  # median probability that the votes give to a thing
+_SURE = 0.8  # median probability of a thing in the vote in which it is outlined
+# The same in all votes, for a thing that stands out and for one that the objects enclose. Votes are coarse, so they
+# also show a gap between limbs, but less surely than a cup before a shirt.
+_FREE, _ENCLOSED = 0.5, 0.95
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
-_MIN_AREA = 0.01  # of a disputed region beyond that seam, as a fraction of that of the object
+_MIN_AREA = 0.005  # of a disputed region beyond that seam, as a fraction of that of the object
 _MIN_FIT = 0.3  # IoU of a disputed region with the change that SAM 2 proposes for it
 
 
@@ -49,9 +53,9 @@ class Dispute:
     is_missing: bool
 
     @cached_property
-    def regions(self) -> dict[int, Mask]:
-        """The largest disputed region of each vote that has one."""
-        return {n: region for n in self.masks if (region := self._find_region(n)).any()}
+    def regions(self) -> dict[int, list[Mask]]:
+        """The disputed regions of each vote that has some, the largest first."""
+        return {n: regions for n in self.masks if (regions := list(self._find_regions(n)))}
 
     @property
     def is_serious(self) -> bool:
@@ -61,21 +65,22 @@ class Dispute:
 
     @property
     def clearest(self) -> int:
-        """Position of the vote in which to outline the region."""
-        return rank_frames({n: int(np.count_nonzero(region)) for n, region in self.regions.items()})[0]
+        """Position of the vote in which to outline the regions."""
+        return rank_frames({n: int(np.count_nonzero(regions)) for n, regions in self.regions.items()})[0]
 
-    def outline(self, close_up: CloseUp, logits: Logits) -> Logits | None:
+    def outline(self, close_up: CloseUp, logits: Logits, region: Mask) -> Logits | None:
         """Return the missing thing, or the object without its excess; None if SAM 2 finds no such outline.
 
         Args:
             close_up: The frame of the clearest vote.
             logits: The object in that frame.
+            region: One of that vote's regions.
         """
-        mask, region = logits > 0, self.regions[self.clearest]
-        points = spread_points(region, 3)
+        mask, points = logits > 0, spread_points(region, 3)
         pieces = close_up.decode(points, box=box_around(region)) + close_up.decode(points[:1])
         if self.is_missing:
-            return _fit([piece.logits for piece in pieces if coverage(mask, piece.mask) < 0.5], region, ~mask)
+            thing = _fit([piece.logits for piece in pieces if coverage(mask, piece.mask) < 0.5], region, ~mask)
+            return thing if thing is not None and self._measure_vote({self.clearest: thing > 0}) > _SURE else None
         # The region is a piece of the object's outline, as a shadow is, or has one of its own, as an armchair has.
         wholes = close_up.decode(spread_points(mask & ~region, 3), points, box_around(mask & ~region))
         excess = _fit([-whole.logits for whole in wholes] + [piece.logits for piece in pieces], region, mask)
@@ -85,10 +90,7 @@ class Dispute:
         return np.where(is_near, -np.logaddexp(-logits, excess), logits)
 
     def is_settled_by(self, outlined: Mapping[int, Mask]) -> bool:
-        """Whether the tracked result of `outline` pleases half of the votes that have asked, and all on the whole.
-
-        The votes have to show most of a thing clearly. They waver on one that only lies behind a gap between limbs.
-        """
+        """Whether the tracked result of `outline` pleases half of the votes that have asked, and all on the whole."""
         changed = {}
         for n, mask in self.masks.items():
             new = outlined.get(n, np.zeros_like(mask))
@@ -98,19 +100,25 @@ class Dispute:
             for n, (added, removed) in changed.items()
         }
         settled = sum(
-            gains[n] > 0 and coverage(np.logical_or(*changed[n]), region) > _MIN_FIT
-            for n, region in self.regions.items()
+            gains[n] > 0 and any(coverage(np.logical_or(*changed[n]), region) > _MIN_FIT for region in regions)
+            for n, regions in self.regions.items()
         )
         if settled < max(_MIN_SETTLED, len(self.regions) / 2):
             return False
-        if self.is_missing:
-            return bool(np.median(np.concatenate([self.votes[n][added] for n, (added, _) in changed.items()])) > _SURE)
-        return bool(sum(gains.values()) > 0)
+        if not self.is_missing:
+            return bool(sum(gains.values()) > 0)
+        enclosed = contact(changed[self.clearest][0], self.drawn[self.clearest])
+        return self._measure_vote(outlined) > _FREE + enclosed * (_ENCLOSED - _FREE)
 
-    def _find_region(self, position: int) -> Mask:
+    def _measure_vote(self, thing: Mapping[int, Mask]) -> float:
+        """Return the median probability of the pixels that a thing adds to the objects, given its masks."""
+        values = np.concatenate([self.votes[n][mask & ~self.drawn[n]] for n, mask in thing.items()])
+        return float(np.median(values)) if len(values) else 0.0
+
+    def _find_regions(self, position: int) -> Iterator[Mask]:
         vote, mask, drawn = self.votes[position], self.masks[position], self.drawn[position]
         if coverage(vote > _SHOWN, mask) < TRACKING.min_support:  # it doubts the whole object, not a part
-            return np.zeros_like(mask)
+            return
         if self.is_missing:
             disputed, agreed = touched_regions(vote > _LINKED, mask) & ~drawn, drawn
             is_clear = vote > _SHOWN
@@ -118,9 +126,11 @@ class Dispute:
             disputed, agreed = mask & (vote < _DENIED), vote > 0.5
             is_clear = disputed
         seam = _measure_seam(mask)
-        core = largest_region(disputed & (distance_to(agreed) > seam))
-        is_large = np.count_nonzero(core & is_clear) > _MIN_AREA * np.count_nonzero(mask)
-        return disputed & (distance_to(core) <= seam + 1) if is_large else np.zeros_like(mask)
+        _, cores = cv2.connectedComponents((disputed & (distance_to(agreed) > seam)).view(np.uint8))
+        areas = np.bincount(cores[is_clear & (cores > 0)])
+        for number in np.argsort(-areas, kind="stable")[: TRACKING.max_things]:
+            if areas[number] > _MIN_AREA * np.count_nonzero(mask):
+                yield disputed & (distance_to(cores == number) <= seam + 1)
 
 
 def _measure_seam(mask: Mask) -> float:

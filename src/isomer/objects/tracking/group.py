@@ -310,36 +310,44 @@ class ObjectGroup:
             return
         for track in [track for track in self.tracks if track.may_hold]:
             for is_missing in (True,) if self._is_generous else (True, False):
-                for _ in range(_ROUNDS):
-                    if not self._correct(track, is_missing):
-                        break
+                if dispute := self._find_serious_dispute(track, is_missing):
+                    self._next_correction = self.votes.keys[-1] + TRACKING.retry_interval
+                    for region in dispute.regions[dispute.clearest]:
+                        self._correct(track, dispute, region)
 
-    def _correct(self, track: Track, is_missing: bool) -> bool:
-        """Give an object a thing, or an outline without its excess, if that settles a dispute; return whether so."""
-        is_full = sum(other.holder is not None for other in self.tracks) >= TRACKING.max_things
-        if (is_missing and is_full) or not self._find_dispute(track, is_missing).regions:
-            return False
+    def _find_serious_dispute(self, track: Track, is_missing: bool) -> Dispute | None:
+        """Return what several votes hold against an object. More frames vote only if a first one disagrees."""
+        if (is_missing and self._is_full) or not self._find_dispute(track, is_missing).regions:
+            return None
         self.votes.collect(TRACKING.vote_interval)
-        if not (dispute := self._find_dispute(track, is_missing)).is_serious:
-            return False
-        self._next_correction, position = self.votes.keys[-1] + TRACKING.retry_interval, dispute.clearest
-        close_up = self.tracker.find_close_up(position, dispute.drawn[position] | dispute.regions[position])
-        if (logits := dispute.outline(close_up, track.logits[position])) is None:
-            return False
+        dispute = self._find_dispute(track, is_missing)
+        return dispute if dispute.is_serious else None
+
+    @property
+    def _is_full(self) -> bool:
+        return sum(track.holder is not None for track in self.tracks) >= TRACKING.max_things
+
+    def _correct(self, track: Track, dispute: Dispute, region: Mask) -> None:
+        """Give an object a thing, or an outline without its excess, if that settles the dispute about a region."""
+        position, is_missing = dispute.clearest, dispute.is_missing
+        if is_missing and (self._is_full or coverage(self._unite(position), region) > 0.5):
+            return
+        close_up = self.tracker.find_close_up(position, dispute.drawn[position] | region)
+        if (logits := dispute.outline(close_up, track.logits[position], region)) is None:
+            return
         new = Track([close_up.memorize(logits)], {position: logits}, holder=track if is_missing else None)
         self.trace([new], position)
         if not dispute.is_settled_by(new.read_masks(dispute.masks)):
-            return False
+            return
         if is_missing:
             # Otherwise a refused candidate would come back as a thing. No vote is certain of a small one.
             is_large = np.count_nonzero(logits > 0) > TRACKING.min_area * np.count_nonzero(dispute.masks[position])
             if is_large and not self.gather(new).is_lively:
-                return False
+                return
             self.tracks.append(new)
         else:  # the frames before the first key frame are finished, so the change begins after it
             new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
             track.references, track.memories, track.logits = new.references, new.memories, track.logits | new.logits
-        return True
 
     def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
         masks = track.read_masks(self.votes.positions)
