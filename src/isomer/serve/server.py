@@ -87,9 +87,12 @@ def serve(
             await uvicorn.Server(config).serve(sockets=[bound])
 
         # An exit, unlike the signal, releases the folder and ends with code 0.
-        signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-        with suppress(KeyboardInterrupt):
-            asyncio.run(run())
+        handler = signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+        try:
+            with suppress(KeyboardInterrupt):
+                asyncio.run(run())
+        finally:
+            signal.signal(signal.SIGTERM, handler or signal.SIG_DFL)
 
 
 @contextmanager
