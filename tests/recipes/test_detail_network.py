@@ -26,7 +26,8 @@ def iou(one, other):
 def test_samples_have_exact_masks_and_rough_maps():
     sampler, rng = create_sampler(), np.random.default_rng(0)
     samples = [sampler(rng, 96).present for _ in range(60)]
-    assert np.median([iou(image[..., 0], mask) for image, mask, *_ in samples]) > 0.9
+    # In about half of them, prints and bystanders have changed the colors.
+    assert np.quantile([iou(image[..., 0], mask) for image, mask, *_ in samples], 0.75) > 0.94
     assert 0.7 < np.median([iou(rough, mask) for _, mask, rough, *_ in samples]) < 0.95
 
 
