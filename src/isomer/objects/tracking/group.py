@@ -340,8 +340,8 @@ class ObjectGroup:
         if not dispute.is_settled_by(new.read_masks(dispute.masks)):
             return
         if is_missing:
-            # Otherwise a refused candidate would come back as a thing. The flow misses the motion of a small one.
-            is_large = np.count_nonzero(logits > 0) > TRACKING.attached_area * np.count_nonzero(dispute.masks[position])
+            # Otherwise a refused candidate would come back as a thing. No vote is certain of a small one.
+            is_large = np.count_nonzero(logits > 0) > TRACKING.min_area * np.count_nonzero(dispute.masks[position])
             if is_large and not self.gather(new).is_lively:
                 return
             self.tracks.append(new)
