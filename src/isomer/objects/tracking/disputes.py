@@ -28,7 +28,7 @@ _LINKED = 0.35  # probability from which on a pixel joins clear ones; a vote is 
 _MIN_MISSING, _MIN_EXCESS = (2, 0.4), (3, 0.75)
 _MIN_SETTLED = 2  # number of votes whose dispute a new outline has to settle
 _SURE = 0.8  # median probability of a thing in the vote in which it is outlined
-# The same in all votes, for a thing that stands out and for one that the objects enclose. Votes are coarse, so they
+# The same in all votes, for a thing that sticks out and for one that the objects enclose. Votes are coarse, so they
 # also show a gap between limbs, but less surely than a cup before a shirt.
 _FREE, _ENCLOSED = 0.5, 0.95
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
