@@ -20,7 +20,7 @@ from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.simulated_motion import simulate_cues, smooth_noise
 
-_FRAMES = 0.35  # fraction of the samples that are frames of a video
+_FRAMES = 0.5  # fraction of the samples that are frames of a video
 _UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated
 _NO_MOTION = 0.1  # fraction without cues
 _CLUTTERED = 0.25  # fraction of the composed samples before another background: most photographs have plain ones

@@ -37,11 +37,10 @@ from isomer.recipes.progress import TrainingProgress
 from isomer.system.process_settings import keep_freed_memory
 from isomer.training.ema import MovingAverage
 from isomer.training.loss import segmentation_loss
-from isomer.training.muon import Muon
 from isomer.training.pruning import prune_blocks
 
 _BATCH = 8
-_RATES = (2e-4, 2e-3)  # of the encoder and of the rest
+_RATES = (6e-5, 1e-3)  # of the encoder and of the rest
 _DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
 _SIDES = (192, 224)  # of the samples before and in the decay
 _EARLIER = 128  # side at which the network runs on the frame before; more would take a third of the time
@@ -57,7 +56,7 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
     network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
     rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
     groups = [{"params": list(network.blocks.parameters())}, {"params": rest}]
-    optimizer = Muon(groups, betas=(0.9, 0.98), weight_decay=0.02)
+    optimizer = torch.optim.AdamW(groups, betas=(0.9, 0.98), weight_decay=0.02, fused=True)
     average = MovingAverage(network, 0.995)
     progress = TrainingProgress(network, average.model, optimizer, weights)
     losses = []
