@@ -90,6 +90,30 @@ def test_a_thing_in_each_hand_is_kept(color_sam):
     assert min(measure_kept(frames, truths, n).mean() for n in (2, 3)) > 0.9
 
 
+@pytest.mark.parametrize(("denied", "is_cut"), [(50, True), (22, False)], ids=["cushion", "shaded sleeve"])
+def test_after_an_armchair_a_second_piece_is_cut_only_if_the_votes_deny_most_of_it(color_sam, denied, is_cut):
+    class Denying(ColorBackend):
+        def start(self, frames, flows):
+            is_shown = np.arange(frames.shape[2]) < (250 - denied) / 320 * frames.shape[2]
+            maps = super().start(frames, flows)() * (frames.argmax(-1) != 2) * is_shown
+            return lambda: maps
+
+    sitter, armchair = MovingBox(RED, (110, 160), lambda _: (90, 20)), MovingBox(BLUE, (40, 70), lambda _: (50, 60))
+    images, truths = render([sitter, armchair, MovingBox((40, 190, 60), (50, 40), lambda _: (200, 80))], 40)
+    attend = color_sam.attend
+
+    def repeat_first_outline(features, references, *recent):
+        return attend(features, references)._replace(coarse=references[0].cells)
+
+    with (
+        patch.object(color_sam, "attend", repeat_first_outline),
+        patch("isomer.objects.tracking.group.outline_objects", return_value=[np.float32(np.where(truths[0], 8, -8))]),
+    ):
+        frames = segment(images, Denying())
+    kept = [measure_kept(frames, truths, n).mean() > 0.5 for n in (1, 2, 3)]
+    assert kept == [True, False, not is_cut]
+
+
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):
     class Unsure(ColorBackend):
         def start(self, frames, flows):

@@ -10,7 +10,7 @@ import pytest
 
 from isomer.media.images.files import write_image
 from isomer.synthetic import composer
-from isomer.synthetic.animation import render_next_frame
+from isomer.synthetic.animation import choose_moving, render_next_frame
 from isomer.synthetic.composer import compose, compose_still
 from isomer.synthetic.photographs import Photographs
 from isomer.synthetic.props import find_hands
@@ -112,3 +112,13 @@ def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs, monkeyp
         assert 0 < labels.mean() < 0.2
         assert is_changed[is_near].any()
         assert not is_changed[~is_near].any()
+
+
+def test_a_companion_is_a_second_object_that_mostly_moves_with_the_leading_one(photographs, monkeypatch) -> None:
+    monkeypatch.setattr(composer, "_ACCOMPANIED", 1)
+    pairs = [compose(photographs, np.random.default_rng(seed), SIZE) for seed in range(12)]
+    pairs = [pair for pair in pairs if pair.companion is not None]
+    assert np.mean([pair.companion + 1 in pair.render()[1] for pair in pairs]) > 0.7
+    rng = np.random.default_rng(0)
+    draws = [(pair, choose_moving(rng, pair)) for pair in pairs * 40]
+    assert np.mean([pair.companion in moving for pair, moving in draws if pair.lead in moving]) > 0.65

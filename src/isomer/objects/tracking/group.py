@@ -27,6 +27,7 @@ from isomer.objects.tracking.waiting_keys import WaitingKeys
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
 _GOOD_FIT = 0.7  # IoU with the votes below which first outlines are drawn in a second frame too
 _POOR_FIT = 0.3  # the same from which on they are better than a shot without any object
+_MAX_CUTS = 3  # pieces that are cut from one object in one choice
 _MIN_CONTACT = 0.1  # fraction of its outline with which a part borders on its whole
 
 
@@ -309,45 +310,57 @@ class ObjectGroup:
         if self.votes.keys[-1] < self._next_correction:
             return
         for track in [track for track in self.tracks if track.may_hold]:
-            for is_missing in (True,) if self._is_generous else (True, False):
-                if dispute := self._find_serious_dispute(track, is_missing):
-                    self._next_correction = self.votes.keys[-1] + TRACKING.retry_interval
-                    for region in dispute.regions[dispute.clearest]:
-                        self._correct(track, dispute, region)
+            if not self._is_full and (dispute := self._find_serious_dispute(track, is_missing=True)):
+                for region in dispute.regions[dispute.clearest]:
+                    self._add_thing(track, dispute, region)
+            for _ in range(0 if self._is_generous else _MAX_CUTS):
+                # Each cut needs a dispute of its own, or it would get the credit for the one before it.
+                dispute = self._find_serious_dispute(track, is_missing=False)
+                if not (dispute and any(self._cut(track, dispute, part) for part in dispute.regions[dispute.clearest])):
+                    break
 
     def _find_serious_dispute(self, track: Track, is_missing: bool) -> Dispute | None:
         """Return what several votes hold against an object. More frames vote only if a first one disagrees."""
-        if (is_missing and self._is_full) or not self._find_dispute(track, is_missing).regions:
+        if not self._find_dispute(track, is_missing).regions:
             return None
         self.votes.collect(TRACKING.vote_interval)
-        dispute = self._find_dispute(track, is_missing)
-        return dispute if dispute.is_serious else None
+        if not (dispute := self._find_dispute(track, is_missing)).is_serious:
+            return None
+        self._next_correction = self.votes.keys[-1] + TRACKING.retry_interval
+        return dispute
 
     @property
     def _is_full(self) -> bool:
         return sum(track.holder is not None for track in self.tracks) >= TRACKING.max_things
 
-    def _correct(self, track: Track, dispute: Dispute, region: Mask) -> None:
-        """Give an object a thing, or an outline without its excess, if that settles the dispute about a region."""
-        position, is_missing = dispute.clearest, dispute.is_missing
-        if is_missing and (self._is_full or coverage(self._unite(position), region) > 0.5):
+    def _add_thing(self, track: Track, dispute: Dispute, region: Mask) -> None:
+        """Give an object the thing in a region, if that settles the dispute."""
+        position = dispute.clearest
+        if self._is_full or coverage(self._unite(position), region) > 0.5:
             return
-        close_up = self.tracker.find_close_up(position, dispute.drawn[position] | region)
-        if (logits := dispute.outline(close_up, track.logits[position], region)) is None:
-            return
-        new = Track([close_up.memorize(logits)], {position: logits}, holder=track if is_missing else None)
-        self.trace([new], position)
-        if not dispute.is_settled_by(new.read_masks(dispute.masks)):
-            return
-        if is_missing:
+        if thing := self._settle(track, dispute, region):
             # Otherwise a refused candidate would come back as a thing. No vote is certain of a small one.
-            is_large = np.count_nonzero(logits > 0) > TRACKING.min_area * np.count_nonzero(dispute.masks[position])
-            if is_large and not self.gather(new).is_lively:
-                return
-            self.tracks.append(new)
-        else:  # the frames before the first key frame are finished, so the change begins after it
+            area, whole = np.count_nonzero(thing.logits[position] > 0), np.count_nonzero(dispute.masks[position])
+            if area <= TRACKING.min_area * whole or self.gather(thing).is_lively:
+                self.tracks.append(thing)
+
+    def _cut(self, track: Track, dispute: Dispute, region: Mask) -> bool:
+        """Take a region from an object, if that settles the dispute; return whether it does."""
+        if new := self._settle(track, dispute, region):
+            # The frames before the first key frame are finished, so the change begins after it.
             new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
             track.references, track.memories, track.logits = new.references, new.memories, track.logits | new.logits
+        return new is not None
+
+    def _settle(self, track: Track, dispute: Dispute, region: Mask) -> Track | None:
+        """Outline a disputed region again and track the result; return that track if the votes agree with it."""
+        position = dispute.clearest
+        close_up = self.tracker.find_close_up(position, dispute.drawn[position] | region)
+        if (logits := dispute.outline(close_up, track.logits[position], region)) is None:
+            return None
+        new = Track([close_up.memorize(logits)], {position: logits}, holder=track if dispute.is_missing else None)
+        self.trace([new], position)
+        return new if dispute.is_settled_by(new.read_masks(dispute.masks)) else None
 
     def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
         masks = track.read_masks(self.votes.positions)
