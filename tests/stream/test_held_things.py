@@ -83,6 +83,18 @@ def test_a_thing_needs_surer_votes_where_it_may_be_a_gap(place, later, is_kept):
     assert dispute.is_settled_by(dict.fromkeys(votes, thing)) == is_kept
 
 
+@pytest.mark.parametrize(("size", "is_kept"), [((190, 3), True), ((24, 24), False)], ids=["stick", "hat"])
+def test_a_doubtful_thing_at_rest_is_kept_only_if_it_is_too_thin_to_show_its_motion(color_sam, size, is_kept):
+    class Doubting(ColorBackend):
+        def start(self, frames, flows):
+            maps = super().start(frames, flows)() * np.where(frames.argmax(-1) == 2, np.float32(0.92), 1)
+            return lambda: maps
+
+    player = MovingBox(RED, (60, 100), lambda n: (60, 30 + n))
+    images, truths = render([player, MovingBox(BLUE, size, lambda _: (120, 80))], 30)
+    assert (measure_kept(segment(images, Doubting()), truths, 2).mean() > 0.5) == is_kept
+
+
 def test_a_thing_in_each_hand_is_kept(color_sam):
     cane = MovingBox((40, 190, 60), (40, 5), lambda n: (2 * n - 20, 120))
     images, truths = render([PLAYER, CLUB, cane], 30)

@@ -39,18 +39,19 @@ def has_appeared(link: Correspondence, mask: Mask) -> bool:
     return bool((was_in_view & (confidence[inside] < 0.5)).mean() > _MIN_APPEARED)
 
 
-def measure_motion_against_surroundings(link: Correspondence, mask: Mask) -> tuple[float, float]:
+def measure_motion_against_surroundings(link: Correspondence, mask: Mask, others: Mask) -> tuple[float, float]:
     """Return how far a mask of any size moves against its surroundings, and how far these move.
 
     Both are fractions of the diagonal. Unlike the camera's motion, that of the surroundings has the same parallax.
+    The pixels of other objects are no surroundings: beside one that moves, scenery would seem to move.
     """
     flow, image = link.flow, link.images[0]
-    inside = resize_map(mask.astype(np.float32), *flow.shape[:2]) > 0.5
-    distance = cv2.distanceTransform((~inside).view(np.uint8), cv2.DIST_L2, 3)
+    inside, taken = (resize_map(area.astype(np.float32), *flow.shape[:2]) > 0.5 for area in (mask, mask | others))
+    distance, clearance = (cv2.distanceTransform((~area).view(np.uint8), cv2.DIST_L2, 3) for area in (inside, taken))
     margin = max(_MARGIN * np.count_nonzero(inside) ** 0.5, 3)
-    ring = (margin < distance) & (distance < 3 * margin)
-    if not (inside.any() and ring.any()):
+    if not (inside.any() and (is_free := clearance > margin).any()):
         return 0.0, 0.0
+    ring = is_free & (distance < distance[is_free].min() + 2 * margin)
     texture = cv2.cornerMinEigenVal(image, 7)  # in plain areas and along straight edges, flow is a guess
     inside, ring = (area & (texture >= np.quantile(texture[area], 1 - _TEXTURED)) for area in (inside, ring))
     surroundings, diagonal = np.median(flow[ring], 0), np.hypot(*inside.shape)

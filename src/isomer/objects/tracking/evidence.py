@@ -189,7 +189,9 @@ class Evidence:
         for position, mask in self._masks.items():
             other = min(position + _STEP, last) if position < last else max(position - _STEP, first)
             if other != position:
-                own, around = measure_motion_against_surroundings(self.waiting.frames.link(position, other), mask)
+                others = self.waiting.read_votes()[position] | self._draw([*self.others, *self.in_front], position)
+                link = self.waiting.frames.link(position, other)
+                own, around = measure_motion_against_surroundings(link, mask, others)
                 moves[position] = own >= _AT_REST and bool(
                     own >= _PARALLAX * around or mask.mean() >= TRACKING.near_area
                 )

@@ -20,7 +20,7 @@ from isomer.objects.tracking.disputes import Dispute
 from isomer.objects.tracking.evidence import Candidacy, Evidence, decide
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_newcomer, has_new_region
-from isomer.objects.tracking.outline import is_plain, outline_objects, select_shown
+from isomer.objects.tracking.outline import find_core, is_plain, outline_objects, select_shown
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import WaitingKeys
 
@@ -339,9 +339,11 @@ class ObjectGroup:
         if self._is_full or coverage(self._unite(position), region) > 0.5:
             return
         if thing := self._settle(track, dispute, region):
-            # Otherwise a refused candidate would come back as a thing. No vote is certain of a small one.
-            area, whole = np.count_nonzero(thing.logits[position] > 0), np.count_nonzero(dispute.masks[position])
-            if area <= TRACKING.min_area * whole or self.gather(thing).is_lively:
+            # Otherwise a refused candidate would come back as a thing. A small or thin one is exempt: no vote is
+            # certain of it, and the flow misses its motion.
+            area = np.count_nonzero(dispute.masks[position])
+            is_exempt = np.count_nonzero(find_core(thing.logits[position] > 0, area)) <= TRACKING.min_area * area
+            if is_exempt or self.gather(thing).is_lively:
                 self.tracks.append(thing)
 
     def _cut(self, track: Track, dispute: Dispute, region: Mask) -> bool:
