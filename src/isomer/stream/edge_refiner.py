@@ -46,9 +46,6 @@ _PART_STEP = 32  # the part of a frame that has this grid moves by so many cells
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
-# The outline of a map runs inside loose hair. Where a second run takes back all that is too much, its odds are raised.
-_HAIR_ODDS = 1.65
-_WITH_HAIR = np.array([round(255 * _HAIR_ODDS * n / (_HAIR_ODDS * n + 255 - n)) for n in range(256)], np.uint8)
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
 
 
@@ -125,8 +122,7 @@ class EdgeRefiner:
         hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
         size = image.size[0] // cell, image.size[1] // cell
         hair = np.asarray(cv2.resize(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), size), np.uint8)
-        rough = _WITH_HAIR[values] if is_matte and finer < cell else values
-        grid = self._run(image, rough, hair, cell, memory)
+        grid = self._run(image, values, hair, cell, memory)
         alpha = enlarge(grid, image)
         if finer < cell and not is_matte:
             hair = hair * _find_loose(grid.alpha)

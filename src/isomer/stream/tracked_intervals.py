@@ -10,10 +10,10 @@ import numpy as np
 
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.warp import resize_map
-from isomer.masks import probability_to_uint8
+from isomer.masks import probability_to_uint8, to_probability
 from isomer.media import Frame, LabelMap
 from isomer.objects.tracking.filling import FilledFrame, Filler, FinishedFrame
-from isomer.objects.tracking.track import Track, to_map
+from isomer.objects.tracking.track import Track
 from isomer.objects.video_objects import label_shape
 from isomer.stream.frame_maps import FrameMaps, LateObject
 
@@ -71,9 +71,10 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
     groups = [_fill_group(filler, interval, keys) for keys in interval.keys]
     maps: list[FrameMaps] = []
     for position, (main, *bystanders) in zip(interval.positions, zip(*groups, strict=True), strict=True):
-        values = main_values = probability_to_uint8(main.united)
+        widened = main.widen()
+        values = main_values = probability_to_uint8(widened)
         if any(others.united.any() for others in bystanders):
-            values = probability_to_uint8(main.united + bystanders[0].united)
+            values = probability_to_uint8(widened + bystanders[0].widen())
         frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
         owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
         hair = None if main.hair is None else probability_to_uint8(main.hair)
@@ -86,7 +87,7 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
 
 
 def _describe_late(interval: Interval, track: Track) -> LateObject:
-    values = probability_to_uint8(to_map(interval.keys[0][0].logits[track]))
+    values = probability_to_uint8(to_probability(interval.keys[0][0].logits[track]))
     return LateObject(values, interval.owners[track].id) if interval.owners else LateObject(values)
 
 

@@ -535,7 +535,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     },
     "isomer.objects.tracking.key_tracker": {
         "LAST_LOGITS": "isomer.objects.tracking.key_tracker:_LAST_LOGITS",
-        "to_map": "isomer.objects.tracking.track:to_map",
+        "to_map": "isomer.masks:to_probability",
     },
     "isomer.objects.video_objects": {
         "Follower": "isomer.objects.regions.video_tracker:VideoTracker",

@@ -24,7 +24,6 @@ _TIGHT_MARGIN, _MIN_SPACE = 0.08, 8  # the same for a small close-up, and the pi
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
-_BIAS = np.float32(0.3)  # added to all logits: at this size the network's masks are slightly too small
 
 
 class Candidate(NamedTuple):
@@ -147,9 +146,7 @@ class CloseUp:
     def memorize(self, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
         """Return the memory of the object's mask, a given one or that of `find`; see `Sam2.memorize`."""
         if isinstance(mask, Proposal):
-            return self._sam.memorize(
-                self._features, mask._replace(logits=self._crop(mask.logits - _BIAS, self._side // 4))
-            )
+            return self._sam.memorize(self._features, mask._replace(logits=self._crop(mask.logits, self._side // 4)))
         return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side), like)
 
     def find_hair(self, united: Probability, shape: tuple[int, int]) -> Probability:
@@ -194,5 +191,5 @@ class CloseUp:
         left, top = np.minimum(np.rint(self._corner * size), np.subtract(size, 1)).astype(int)
         right, bottom = np.rint((self._corner + self._sides) * size).astype(int)
         part = whole[top : max(bottom, top + 1), left : max(right, left + 1)]
-        part[:] = cv2.resize(logits + _BIAS, part.shape[::-1], interpolation=cv2.INTER_CUBIC)
+        part[:] = cv2.resize(logits, part.shape[::-1], interpolation=cv2.INTER_CUBIC)
         return whole

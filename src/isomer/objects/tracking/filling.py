@@ -19,19 +19,19 @@ from isomer.flow.cuts import is_repeated_frame
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.interpolation import Interpolator, find_way, interpolate_frame
 from isomer.flow.warp import resize_map
-from isomer.masks import Logits, Mask, Probability
+from isomer.masks import Logits, Mask, Probability, to_probability
 from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.networks.sam2 import SMALL_SIDE, Memory, Sam2
 from isomer.objects.geometry import coverage
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp, Sought, place_tight_window
 from isomer.objects.tracking.gaps import divide, measure_gap
-from isomer.objects.tracking.track import MIN_OVERLAP, Track, to_map, unite
+from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
 from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
 
 _FLOW_WEIGHT = 1.5  # of the logits that the flow brings, where it is reliable; they have twice the resolution
-_EXCESS = np.float32(0.5)  # logit by which small masks are too large: the offsets of the full size reach twice as far
+_OFFSET, _HAIR_OFFSET = 0.4, 1.2  # logit that is added to a finished map, and what hair adds to that
 _TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
 _HAIR_CELL = 8  # side of a pixel of the map of hair, in those of the other maps
@@ -76,7 +76,7 @@ class FinishedFrame:
     """
 
     def __init__(self, position: int, logits: Mapping[Track, Logits], shape: tuple[int, int]) -> None:
-        self.position, self.logits, self.united = position, logits, unite(map(to_map, logits.values()), shape)
+        self.position, self.logits, self.united = position, logits, unite(map(to_probability, logits.values()), shape)
         self.drawn: Probability | None = None
         self.hair: Probability = np.full([-(-side // _HAIR_CELL) for side in shape], UNKNOWN_HAIR / 255, np.float32)
         self._references = {track: track.references[0] for track in logits if track.references}  # as they are now
@@ -124,6 +124,12 @@ class FilledFrame(NamedTuple):
     objects: Mapping[Track, Probability]  # of those that were asked for, without detail
     hair: Probability | None  # see `FinishedFrame.hair`
 
+    def widen(self) -> Probability:
+        """Return the map of all objects for the edge network. SAM 2's outline runs inside hair, fur and motion blur."""
+        hair = np.full((1, 1), UNKNOWN_HAIR / 255, np.float32) if self.hair is None else self.hair
+        raised = self.united * resize_map(np.exp(_OFFSET + _HAIR_OFFSET * hair), *self.united.shape)
+        return np.asarray(raised / (raised + 1 - self.united), np.float32)
+
 
 class Filler:
     """Fills intervals.
@@ -156,7 +162,7 @@ class Filler:
     def draw(self, frames: FrameWindow, finished: FinishedFrame, objects: Collection[Track] = ()) -> FilledFrame:
         """Return the maps of a finished frame."""
         empty = np.zeros_like(finished.united)
-        maps = {track: to_map(finished.logits[track]) if track in finished.logits else empty for track in objects}
+        maps = {t: to_probability(finished.logits[t]) if t in finished.logits else empty for t in objects}
         return FilledFrame(finished.draw(frames, self._detail), maps, finished.hair if self._sam else None)
 
     def _interpolate(
@@ -240,7 +246,7 @@ def find_small(
         if not any(map(close_up.cuts_off, masks)):
             break
         around = np.any([around, *masks], 0)
-    return {track: logits - _EXCESS for track, logits in found.items()}, close_up
+    return found, close_up
 
 
 def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:

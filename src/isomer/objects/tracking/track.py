@@ -13,7 +13,6 @@ from isomer.objects.tracking.snapshots import Snapshot
 
 MIN_OVERLAP = 0.05
 """Fraction of a mask that has to be where it is expected; with less the object has jumped."""
-_HAIR = np.float32(0.4)  # added to the logits of a map, because SAM 2's outline runs inside hair and fur
 
 
 @dataclass(eq=False)
@@ -54,7 +53,7 @@ class Track:
         """Return its map in a key frame in which it is visible."""
         logits = self.logits[position]
         if position not in self._maps or self._maps[position][0] is not logits:
-            self._maps[position] = logits, to_map(logits)
+            self._maps[position] = logits, to_probability(logits)
         return self._maps[position][1]
 
     def recall(self, source: int, target: int, count: int) -> list[Memory]:
@@ -89,11 +88,6 @@ class Track:
         self.forget(is_passed)
         if not self.logits:
             self.memories = sighting
-
-
-def to_map(logits: Logits) -> Probability:
-    """Return the map of an object."""
-    return to_probability(logits + _HAIR)
 
 
 def unite(maps: Iterable[Probability], shape: tuple[int, int]) -> Probability:

@@ -44,7 +44,8 @@ def map_by_tracker(rng: np.random.Generator, images: Sequence[Image], mask: Mask
     tracker.advance([track], last, 0, mask)
     tracker.advance([track], 0, last, mask)
     keys = tracker.finish([track], 0), tracker.finish([track], last)
-    return [*(filled.united for filled in Filler()(frames, *keys)), keys[1].united][:2]
+    filler = Filler()
+    return [filled.widen() for filled in [*filler(frames, *keys), filler.draw(frames, keys[1])][:2]]
 
 
 def _outline(image: Image, mask: Mask, side: int) -> Memory:
