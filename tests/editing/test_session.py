@@ -183,7 +183,9 @@ def test_a_click_on_a_missing_part_adds_nothing_on_the_far_side_of_the_object():
 
 @pytest.mark.heavy
 @pytest.mark.parametrize(("missing", "is_tracked"), [(range(8), True), (range(70), True), (range(8), False)])
-def test_tracking_stops_where_it_agrees_with_the_stored_masks(color_sam, missing, is_tracked):
+def test_tracking_stops_where_it_agrees_with_the_stored_masks(color_sam, monkeypatch, missing, is_tracked):
+    # The stored masks are exact, so the tracked ones must not be widened for hair.
+    monkeypatch.setattr(color_sam, "find_hair", lambda _: np.zeros((28, 28), np.float32))
     frames, truths = zip(*render_boxes([MovingBox(RED, (90, 110), lambda n: (20 + n, 40))], 70), strict=True)
     labels = [truth * ((np.arange(HEIGHT) < 100) | (n not in missing))[:, None] for n, truth in enumerate(truths)]
     results = Results()
