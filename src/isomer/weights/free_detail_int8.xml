@@ -63,7 +63,7 @@
 				<port id="0" precision="FP32" names="val_25" />
 			</output>
 		</layer>
-		<layer id="7" name="Constant_188368" type="Const" version="opset1">
+		<layer id="7" name="Constant_207" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -210,7 +210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="19" name="Constant_502591" type="Const" version="opset1">
+		<layer id="19" name="Constant_314428" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -221,7 +221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="20" name="Convert_502592" type="Convert" version="opset1">
+		<layer id="20" name="Convert_314429" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -240,7 +240,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="21" name="Constant_502593" type="Const" version="opset1">
+		<layer id="21" name="Constant_314430" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -301,7 +301,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="24" name="Reshape_188387" type="Const" version="opset1">
+		<layer id="24" name="Reshape_226" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1048" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -337,7 +337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="26" name="Maximum_188391" type="Maximum" version="opset1">
+		<layer id="26" name="Maximum_230" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -464,7 +464,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="33" name="Constant_502595" type="Const" version="opset1">
+		<layer id="33" name="Constant_314432" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -476,7 +476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="34" name="Convert_502596" type="Convert" version="opset1">
+		<layer id="34" name="Convert_314433" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -497,7 +497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="35" name="Constant_502597" type="Const" version="opset1">
+		<layer id="35" name="Constant_314434" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -563,7 +563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="38" name="Reshape_188451" type="Const" version="opset1">
+		<layer id="38" name="Reshape_290" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1848" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -599,7 +599,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="40" name="Maximum_188453" type="Maximum" version="opset1">
+		<layer id="40" name="Maximum_292" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -686,7 +686,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="47" name="Constant_502599" type="Const" version="opset1">
+		<layer id="47" name="Constant_314436" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -697,7 +697,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="48" name="Convert_502600" type="Convert" version="opset1">
+		<layer id="48" name="Convert_314437" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -716,7 +716,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="49" name="Constant_502601" type="Const" version="opset1">
+		<layer id="49" name="Constant_314438" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -777,7 +777,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="52" name="Reshape_188467" type="Const" version="opset1">
+		<layer id="52" name="Reshape_306" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="2552" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -860,7 +860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="59" name="Constant_502603" type="Const" version="opset1">
+		<layer id="59" name="Constant_314440" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -871,7 +871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="60" name="Convert_502604" type="Convert" version="opset1">
+		<layer id="60" name="Convert_314441" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -890,7 +890,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="61" name="Constant_502605" type="Const" version="opset1">
+		<layer id="61" name="Constant_314442" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -951,7 +951,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="64" name="Reshape_189788" type="Const" version="opset1">
+		<layer id="64" name="Reshape_1627" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="2784" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1034,7 +1034,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="71" name="Constant_502607" type="Const" version="opset1">
+		<layer id="71" name="Constant_314444" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
@@ -1045,7 +1045,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="72" name="Convert_502608" type="Convert" version="opset1">
+		<layer id="72" name="Convert_314445" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1064,7 +1064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="73" name="Constant_502609" type="Const" version="opset1">
+		<layer id="73" name="Constant_314446" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1125,7 +1125,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="76" name="Reshape_188481" type="Const" version="opset1">
+		<layer id="76" name="Reshape_320" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1161,7 +1161,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="78" name="Maximum_188483" type="Maximum" version="opset1">
+		<layer id="78" name="Maximum_322" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1288,7 +1288,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="85" name="Constant_502611" type="Const" version="opset1">
+		<layer id="85" name="Constant_314448" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
@@ -1300,7 +1300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="86" name="Convert_502612" type="Convert" version="opset1">
+		<layer id="86" name="Convert_314449" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1321,7 +1321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="87" name="Constant_502613" type="Const" version="opset1">
+		<layer id="87" name="Constant_314450" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1387,7 +1387,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="90" name="Reshape_188543" type="Const" version="opset1">
+		<layer id="90" name="Reshape_382" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="4624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1423,7 +1423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="92" name="Maximum_188545" type="Maximum" version="opset1">
+		<layer id="92" name="Maximum_384" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1510,7 +1510,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="99" name="Constant_502615" type="Const" version="opset1">
+		<layer id="99" name="Constant_314452" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
@@ -1521,7 +1521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="100" name="Convert_502616" type="Convert" version="opset1">
+		<layer id="100" name="Convert_314453" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1540,7 +1540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="101" name="Constant_502617" type="Const" version="opset1">
+		<layer id="101" name="Constant_314454" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1601,7 +1601,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="104" name="Reshape_188559" type="Const" version="opset1">
+		<layer id="104" name="Reshape_398" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="5840" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1684,7 +1684,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Constant_502619" type="Const" version="opset1">
+		<layer id="111" name="Constant_314456" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -1695,7 +1695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="Convert_502620" type="Convert" version="opset1">
+		<layer id="112" name="Convert_314457" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1714,7 +1714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="113" name="Constant_502621" type="Const" version="opset1">
+		<layer id="113" name="Constant_314458" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1775,7 +1775,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="116" name="Reshape_188573" type="Const" version="opset1">
+		<layer id="116" name="Reshape_412" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1811,7 +1811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="118" name="Maximum_188575" type="Maximum" version="opset1">
+		<layer id="118" name="Maximum_414" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1938,7 +1938,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_502623" type="Const" version="opset1">
+		<layer id="125" name="Constant_314460" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
@@ -1950,7 +1950,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="126" name="Convert_502624" type="Convert" version="opset1">
+		<layer id="126" name="Convert_314461" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1971,7 +1971,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="127" name="Constant_502625" type="Const" version="opset1">
+		<layer id="127" name="Constant_314462" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2037,7 +2037,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="130" name="Reshape_188635" type="Const" version="opset1">
+		<layer id="130" name="Reshape_474" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="10184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2073,7 +2073,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="132" name="Maximum_188637" type="Maximum" version="opset1">
+		<layer id="132" name="Maximum_476" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -2160,7 +2160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="139" name="Constant_502627" type="Const" version="opset1">
+		<layer id="139" name="Constant_314464" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -2171,7 +2171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="140" name="Convert_502628" type="Convert" version="opset1">
+		<layer id="140" name="Convert_314465" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2190,7 +2190,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="141" name="Constant_502629" type="Const" version="opset1">
+		<layer id="141" name="Constant_314466" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2251,7 +2251,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="144" name="Reshape_188651" type="Const" version="opset1">
+		<layer id="144" name="Reshape_490" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="12520" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2406,7 +2406,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="157" name="Constant_502631" type="Const" version="opset1">
+		<layer id="157" name="Constant_314468" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -2417,7 +2417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="158" name="Convert_502632" type="Convert" version="opset1">
+		<layer id="158" name="Convert_314469" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2436,7 +2436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="159" name="Constant_502633" type="Const" version="opset1">
+		<layer id="159" name="Constant_314470" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2497,7 +2497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="Reshape_189802" type="Const" version="opset1">
+		<layer id="162" name="Reshape_1641" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="13304" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2696,7 +2696,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="177" name="Reshape_188359" type="Const" version="opset1">
+		<layer id="177" name="Reshape_198" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="15728" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2810,7 +2810,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="187" name="Maximum_188328" type="Maximum" version="opset1">
+		<layer id="187" name="Maximum_167" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -3409,7 +3409,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="229" name="Constant_502635" type="Const" version="opset1">
+		<layer id="229" name="Constant_314472" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="16696" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3420,7 +3420,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="230" name="Convert_502636" type="Convert" version="opset1">
+		<layer id="230" name="Convert_314473" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3439,7 +3439,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="231" name="Constant_502637" type="Const" version="opset1">
+		<layer id="231" name="Constant_314474" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="17080" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3500,7 +3500,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="234" name="Reshape_189858" type="Const" version="opset1">
+		<layer id="234" name="Reshape_1697" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="17176" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3655,7 +3655,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="247" name="Constant_188746" type="Const" version="opset1">
+		<layer id="247" name="Constant_585" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -3770,7 +3770,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="256" name="Constant_502639" type="Const" version="opset1">
+		<layer id="256" name="Constant_314476" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 4, 4, 4" offset="17292" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -3781,7 +3781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="257" name="Convert_502640" type="Convert" version="opset1">
+		<layer id="257" name="Convert_314477" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3800,7 +3800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="258" name="Constant_502641" type="Const" version="opset1">
+		<layer id="258" name="Constant_314478" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="18316" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3861,7 +3861,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="261" name="Reshape_188762" type="Const" version="opset1">
+		<layer id="261" name="Reshape_601" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="18380" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3944,7 +3944,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="268" name="Constant_502643" type="Const" version="opset1">
+		<layer id="268" name="Constant_314480" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 24, 1, 1" offset="18452" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3955,7 +3955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="269" name="Convert_502644" type="Convert" version="opset1">
+		<layer id="269" name="Convert_314481" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3974,7 +3974,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="270" name="Constant_502645" type="Const" version="opset1">
+		<layer id="270" name="Constant_314482" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="18836" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4035,7 +4035,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="273" name="Reshape_188776" type="Const" version="opset1">
+		<layer id="273" name="Reshape_615" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="18900" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4259,7 +4259,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="290" name="Constant_502647" type="Const" version="opset1">
+		<layer id="290" name="Constant_314484" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 3, 3" offset="18976" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -4270,7 +4270,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="291" name="Convert_502648" type="Convert" version="opset1">
+		<layer id="291" name="Convert_314485" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4289,7 +4289,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="292" name="Constant_502649" type="Const" version="opset1">
+		<layer id="292" name="Constant_314486" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="23584" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4350,7 +4350,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="295" name="Reshape_188795" type="Const" version="opset1">
+		<layer id="295" name="Reshape_634" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="23648" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4451,7 +4451,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="303" name="Constant_502651" type="Const" version="opset1">
+		<layer id="303" name="Constant_314488" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="23716" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -4462,7 +4462,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="304" name="Convert_502652" type="Convert" version="opset1">
+		<layer id="304" name="Convert_314489" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4481,7 +4481,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="305" name="Constant_502653" type="Const" version="opset1">
+		<layer id="305" name="Constant_314490" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="24100" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4661,7 +4661,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Constant_502655" type="Const" version="opset1">
+		<layer id="319" name="Constant_314492" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 24, 1, 1" offset="24212" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -4672,7 +4672,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Convert_502656" type="Convert" version="opset1">
+		<layer id="320" name="Convert_314493" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4691,7 +4691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="321" name="Constant_502657" type="Const" version="opset1">
+		<layer id="321" name="Constant_314494" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="25748" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4752,7 +4752,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="324" name="Reshape_188666" type="Const" version="opset1">
+		<layer id="324" name="Reshape_505" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="26004" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4788,7 +4788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="326" name="Maximum_188668" type="Maximum" version="opset1">
+		<layer id="326" name="Maximum_507" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4915,7 +4915,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="333" name="Constant_502659" type="Const" version="opset1">
+		<layer id="333" name="Constant_314496" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="26772" size="1600" />
 			<output>
 				<port id="0" precision="I8">
@@ -4927,7 +4927,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="334" name="Convert_502660" type="Convert" version="opset1">
+		<layer id="334" name="Convert_314497" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4948,7 +4948,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="335" name="Constant_502661" type="Const" version="opset1">
+		<layer id="335" name="Constant_314498" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="28372" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5014,7 +5014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="338" name="Reshape_188728" type="Const" version="opset1">
+		<layer id="338" name="Reshape_567" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="28628" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5050,7 +5050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="340" name="Maximum_188730" type="Maximum" version="opset1">
+		<layer id="340" name="Maximum_569" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5137,7 +5137,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_502663" type="Const" version="opset1">
+		<layer id="347" name="Constant_314500" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 64, 1, 1" offset="28884" size="2560" />
 			<output>
 				<port id="0" precision="I8">
@@ -5148,7 +5148,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="Convert_502664" type="Convert" version="opset1">
+		<layer id="348" name="Convert_314501" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5167,7 +5167,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="Constant_502665" type="Const" version="opset1">
+		<layer id="349" name="Constant_314502" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="31444" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5228,7 +5228,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="352" name="Reshape_188744" type="Const" version="opset1">
+		<layer id="352" name="Reshape_583" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="31604" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5311,7 +5311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="359" name="Constant_502667" type="Const" version="opset1">
+		<layer id="359" name="Constant_314504" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 4, 4" offset="31772" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -5322,7 +5322,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="360" name="Convert_502668" type="Convert" version="opset1">
+		<layer id="360" name="Convert_314505" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5341,7 +5341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="361" name="Constant_502669" type="Const" version="opset1">
+		<layer id="361" name="Constant_314506" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="42012" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5521,7 +5521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="375" name="Constant_502671" type="Const" version="opset1">
+		<layer id="375" name="Constant_314508" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 16, 3, 3" offset="42188" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -5532,7 +5532,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="376" name="Convert_502672" type="Convert" version="opset1">
+		<layer id="376" name="Convert_314509" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5551,7 +5551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="377" name="Constant_502673" type="Const" version="opset1">
+		<layer id="377" name="Constant_314510" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="46796" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5612,7 +5612,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="380" name="Reshape_188810" type="Const" version="opset1">
+		<layer id="380" name="Reshape_649" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="46924" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5713,7 +5713,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="388" name="Constant_502675" type="Const" version="opset1">
+		<layer id="388" name="Constant_314512" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 32, 1, 1" offset="47056" size="1280" />
 			<output>
 				<port id="0" precision="I8">
@@ -5724,7 +5724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="389" name="Convert_502676" type="Convert" version="opset1">
+		<layer id="389" name="Convert_314513" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5743,7 +5743,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="390" name="Constant_502677" type="Const" version="opset1">
+		<layer id="390" name="Constant_314514" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="48336" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5923,7 +5923,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="404" name="Constant_502679" type="Const" version="opset1">
+		<layer id="404" name="Constant_314516" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 40, 1, 1" offset="48512" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -5934,7 +5934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="405" name="Convert_502680" type="Convert" version="opset1">
+		<layer id="405" name="Convert_314517" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5953,7 +5953,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="406" name="Constant_502681" type="Const" version="opset1">
+		<layer id="406" name="Constant_314518" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1" offset="54592" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6014,7 +6014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="409" name="Reshape_188861" type="Const" version="opset1">
+		<layer id="409" name="Reshape_700" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="55200" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6050,7 +6050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="411" name="Maximum_188863" type="Maximum" version="opset1">
+		<layer id="411" name="Maximum_702" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6177,7 +6177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="418" name="Constant_502683" type="Const" version="opset1">
+		<layer id="418" name="Constant_314520" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="57024" size="3800" />
 			<output>
 				<port id="0" precision="I8">
@@ -6189,7 +6189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="419" name="Convert_502684" type="Convert" version="opset1">
+		<layer id="419" name="Convert_314521" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6210,7 +6210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="420" name="Constant_502685" type="Const" version="opset1">
+		<layer id="420" name="Constant_314522" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="60824" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6276,7 +6276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="423" name="Reshape_188923" type="Const" version="opset1">
+		<layer id="423" name="Reshape_762" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="61432" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6312,7 +6312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="425" name="Maximum_188925" type="Maximum" version="opset1">
+		<layer id="425" name="Maximum_764" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6399,7 +6399,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="432" name="Constant_502687" type="Const" version="opset1">
+		<layer id="432" name="Constant_314524" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 152, 1, 1" offset="62040" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -6410,7 +6410,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="433" name="Convert_502688" type="Convert" version="opset1">
+		<layer id="433" name="Convert_314525" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6429,7 +6429,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="434" name="Constant_502689" type="Const" version="opset1">
+		<layer id="434" name="Constant_314526" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="68120" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6490,7 +6490,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="437" name="Reshape_188939" type="Const" version="opset1">
+		<layer id="437" name="Reshape_778" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="68280" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6645,7 +6645,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="450" name="Constant_502691" type="Const" version="opset1">
+		<layer id="450" name="Constant_314528" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 40, 1, 1" offset="68456" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -6656,7 +6656,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="451" name="Convert_502692" type="Convert" version="opset1">
+		<layer id="451" name="Convert_314529" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6675,7 +6675,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="452" name="Constant_502693" type="Const" version="opset1">
+		<layer id="452" name="Constant_314530" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="70376" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6736,7 +6736,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="455" name="Reshape_189816" type="Const" version="opset1">
+		<layer id="455" name="Reshape_1655" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="70568" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6885,7 +6885,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="468" name="Constant_502695" type="Const" version="opset1">
+		<layer id="468" name="Constant_314532" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 16, 1, 1" offset="70772" size="768" />
 			<output>
 				<port id="0" precision="I8">
@@ -6896,7 +6896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="469" name="Convert_502696" type="Convert" version="opset1">
+		<layer id="469" name="Convert_314533" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6915,7 +6915,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="470" name="Constant_502697" type="Const" version="opset1">
+		<layer id="470" name="Constant_314534" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="71540" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6976,7 +6976,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="473" name="Reshape_189877" type="Const" version="opset1">
+		<layer id="473" name="Reshape_1716" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="71732" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7131,7 +7131,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="486" name="Constant_502699" type="Const" version="opset1">
+		<layer id="486" name="Constant_314536" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 1, 1" offset="71940" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -7142,7 +7142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="487" name="Convert_502700" type="Convert" version="opset1">
+		<layer id="487" name="Convert_314537" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7161,7 +7161,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="488" name="Constant_502701" type="Const" version="opset1">
+		<layer id="488" name="Constant_314538" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="73476" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7341,7 +7341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="502" name="Constant_502703" type="Const" version="opset1">
+		<layer id="502" name="Constant_314540" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 40, 1, 1" offset="73684" size="3840" />
 			<output>
 				<port id="0" precision="I8">
@@ -7352,7 +7352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="503" name="Convert_502704" type="Convert" version="opset1">
+		<layer id="503" name="Convert_314541" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7371,7 +7371,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="504" name="Constant_502705" type="Const" version="opset1">
+		<layer id="504" name="Constant_314542" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="77524" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7432,7 +7432,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="507" name="Reshape_188954" type="Const" version="opset1">
+		<layer id="507" name="Reshape_793" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="77908" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7468,7 +7468,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="Maximum_188956" type="Maximum" version="opset1">
+		<layer id="509" name="Maximum_795" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7595,7 +7595,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="516" name="Constant_502707" type="Const" version="opset1">
+		<layer id="516" name="Constant_314544" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="79060" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -7607,7 +7607,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="517" name="Convert_502708" type="Convert" version="opset1">
+		<layer id="517" name="Convert_314545" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7628,7 +7628,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="518" name="Constant_502709" type="Const" version="opset1">
+		<layer id="518" name="Constant_314546" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="79924" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7694,7 +7694,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="521" name="Reshape_189016" type="Const" version="opset1">
+		<layer id="521" name="Reshape_855" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="80308" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7730,7 +7730,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="523" name="Maximum_189018" type="Maximum" version="opset1">
+		<layer id="523" name="Maximum_857" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7817,7 +7817,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="Constant_502711" type="Const" version="opset1">
+		<layer id="530" name="Constant_314548" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 96, 1, 1" offset="80692" size="7680" />
 			<output>
 				<port id="0" precision="I8">
@@ -7828,7 +7828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="531" name="Convert_502712" type="Convert" version="opset1">
+		<layer id="531" name="Convert_314549" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7847,7 +7847,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="532" name="Constant_502713" type="Const" version="opset1">
+		<layer id="532" name="Constant_314550" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="88372" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7908,7 +7908,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="535" name="Reshape_189032" type="Const" version="opset1">
+		<layer id="535" name="Reshape_871" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="88692" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7991,7 +7991,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="542" name="Constant_502715" type="Const" version="opset1">
+		<layer id="542" name="Constant_314552" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 80, 1, 1" offset="89020" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -8002,7 +8002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="543" name="Convert_502716" type="Convert" version="opset1">
+		<layer id="543" name="Convert_314553" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8021,7 +8021,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="544" name="Constant_502717" type="Const" version="opset1">
+		<layer id="544" name="Constant_314554" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1" offset="110140" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8082,7 +8082,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="547" name="Reshape_189046" type="Const" version="opset1">
+		<layer id="547" name="Reshape_885" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="111196" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8118,7 +8118,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="549" name="Maximum_189048" type="Maximum" version="opset1">
+		<layer id="549" name="Maximum_887" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8245,7 +8245,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="556" name="Constant_502719" type="Const" version="opset1">
+		<layer id="556" name="Constant_314556" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="114364" size="2376" />
 			<output>
 				<port id="0" precision="I8">
@@ -8257,7 +8257,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="557" name="Convert_502720" type="Convert" version="opset1">
+		<layer id="557" name="Convert_314557" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8278,7 +8278,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="558" name="Constant_502721" type="Const" version="opset1">
+		<layer id="558" name="Constant_314558" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="116740" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8344,7 +8344,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="561" name="Reshape_189108" type="Const" version="opset1">
+		<layer id="561" name="Reshape_947" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="117796" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8380,7 +8380,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="563" name="Maximum_189110" type="Maximum" version="opset1">
+		<layer id="563" name="Maximum_949" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8467,7 +8467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="570" name="Constant_502723" type="Const" version="opset1">
+		<layer id="570" name="Constant_314560" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 264, 1, 1" offset="118852" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -8478,7 +8478,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="571" name="Convert_502724" type="Convert" version="opset1">
+		<layer id="571" name="Convert_314561" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8497,7 +8497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="572" name="Constant_502725" type="Const" version="opset1">
+		<layer id="572" name="Constant_314562" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="139972" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8558,7 +8558,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="575" name="Reshape_189124" type="Const" version="opset1">
+		<layer id="575" name="Reshape_963" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="140292" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8713,22 +8713,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="588" name="Constant_502727" type="Const" version="opset1">
-			<data element_type="i8" shape="264, 80, 1, 1" offset="140628" size="21120" />
+		<layer id="588" name="Constant_314564" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 80, 1, 1" offset="140628" size="19840" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="589" name="Convert_502728" type="Convert" version="opset1">
+		<layer id="589" name="Convert_314565" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8736,18 +8736,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="590" name="Constant_502729" type="Const" version="opset1">
-			<data element_type="f32" shape="264, 1, 1, 1" offset="161748" size="1056" />
+		<layer id="590" name="Constant_314566" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1" offset="160468" size="992" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8758,13 +8758,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8772,7 +8772,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8789,7 +8789,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>80</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -8798,18 +8798,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="593" name="Reshape_189139" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="162804" size="1056" />
+		<layer id="593" name="Reshape_978" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="161460" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8820,13 +8820,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8834,19 +8834,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="595" name="Maximum_189141" type="Maximum" version="opset1">
+		<layer id="595" name="Maximum_980" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8854,7 +8854,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8866,7 +8866,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -8874,51 +8874,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_14">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="597" name="blocks.7/node_relu6_14/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="112252" size="1056" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="162452" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="598" name="blocks.7/node_relu6_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="163860" size="1056" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="163444" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="599" name="blocks.7/node_relu6_14/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="112252" size="1056" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="162452" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="600" name="blocks.7/node_relu6_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="163860" size="1056" />
+			<data element_type="f32" shape="1, 248, 1, 1" offset="163444" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8929,31 +8929,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -8961,17 +8961,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="602" name="Constant_502731" type="Const" version="opset1">
-			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="164916" size="2376" />
+		<layer id="602" name="Constant_314568" type="Const" version="opset1">
+			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="164436" size="2232" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8979,11 +8979,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="603" name="Convert_502732" type="Convert" version="opset1">
+		<layer id="603" name="Convert_314569" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -8992,7 +8992,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -9000,11 +9000,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="604" name="Constant_502733" type="Const" version="opset1">
-			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="167292" size="1056" />
+		<layer id="604" name="Constant_314570" type="Const" version="opset1">
+			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="166668" size="992" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9016,14 +9016,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>3</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -9032,7 +9032,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -9045,12 +9045,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>3</dim>
@@ -9060,18 +9060,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="607" name="Reshape_189201" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 264, 1, 1" offset="168348" size="1056" />
+		<layer id="607" name="Reshape_1040" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 248, 1, 1" offset="167660" size="992" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9082,13 +9082,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9096,19 +9096,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_33">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="609" name="Maximum_189203" type="Maximum" version="opset1">
+		<layer id="609" name="Maximum_1042" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9116,7 +9116,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9128,7 +9128,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9136,7 +9136,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_15">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9171,7 +9171,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -9183,29 +9183,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="Constant_502735" type="Const" version="opset1">
-			<data element_type="i8" shape="80, 264, 1, 1" offset="169404" size="21120" />
+		<layer id="616" name="Constant_314572" type="Const" version="opset1">
+			<data element_type="i8" shape="80, 248, 1, 1" offset="168652" size="19840" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="617" name="Convert_502736" type="Convert" version="opset1">
+		<layer id="617" name="Convert_314573" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9213,14 +9213,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="618" name="Constant_502737" type="Const" version="opset1">
-			<data element_type="f32" shape="80, 1, 1, 1" offset="190524" size="320" />
+		<layer id="618" name="Constant_314574" type="Const" version="opset1">
+			<data element_type="f32" shape="80, 1, 1, 1" offset="188492" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
@@ -9235,7 +9235,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9249,7 +9249,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9260,13 +9260,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>80</dim>
-					<dim>264</dim>
+					<dim>248</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -9280,8 +9280,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="621" name="Reshape_189217" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 80, 1, 1" offset="190844" size="320" />
+		<layer id="621" name="Reshape_1056" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 80, 1, 1" offset="188812" size="320" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9317,25 +9317,25 @@
 			</output>
 		</layer>
 		<layer id="623" name="blocks.7.project/node_conv2d_34/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191164" size="4" />
+			<data element_type="f32" shape="" offset="189132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="624" name="blocks.7.project/node_conv2d_34/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191168" size="4" />
+			<data element_type="f32" shape="" offset="189136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="625" name="blocks.7.project/node_conv2d_34/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191164" size="4" />
+			<data element_type="f32" shape="" offset="189132" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="626" name="blocks.7.project/node_conv2d_34/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191168" size="4" />
+			<data element_type="f32" shape="" offset="189136" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -9389,25 +9389,25 @@
 			</output>
 		</layer>
 		<layer id="629" name="blocks.7/node_add_319/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191172" size="4" />
+			<data element_type="f32" shape="" offset="189140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="630" name="blocks.7/node_add_319/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191176" size="4" />
+			<data element_type="f32" shape="" offset="189144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="631" name="blocks.7/node_add_319/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191172" size="4" />
+			<data element_type="f32" shape="" offset="189140" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="632" name="blocks.7/node_add_319/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="191176" size="4" />
+			<data element_type="f32" shape="" offset="189144" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -9435,8 +9435,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="634" name="Constant_502739" type="Const" version="opset1">
-			<data element_type="i8" shape="200, 80, 1, 1" offset="191180" size="16000" />
+		<layer id="634" name="Constant_314576" type="Const" version="opset1">
+			<data element_type="i8" shape="200, 80, 1, 1" offset="189148" size="16000" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>200</dim>
@@ -9446,7 +9446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="635" name="Convert_502740" type="Convert" version="opset1">
+		<layer id="635" name="Convert_314577" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9465,8 +9465,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="636" name="Constant_502741" type="Const" version="opset1">
-			<data element_type="f32" shape="200, 1, 1, 1" offset="207180" size="800" />
+		<layer id="636" name="Constant_314578" type="Const" version="opset1">
+			<data element_type="f32" shape="200, 1, 1, 1" offset="205148" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>200</dim>
@@ -9526,8 +9526,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="639" name="Reshape_189232" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="207980" size="800" />
+		<layer id="639" name="Reshape_1071" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 200, 1, 1" offset="205948" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9562,7 +9562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="641" name="Maximum_189234" type="Maximum" version="opset1">
+		<layer id="641" name="Maximum_1073" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9603,7 +9603,7 @@
 			</output>
 		</layer>
 		<layer id="643" name="blocks.8/node_relu6_16/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="208780" size="800" />
+			<data element_type="f32" shape="1, 200, 1, 1" offset="206748" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9614,7 +9614,7 @@
 			</output>
 		</layer>
 		<layer id="644" name="blocks.8/node_relu6_16/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="209580" size="800" />
+			<data element_type="f32" shape="1, 200, 1, 1" offset="207548" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9625,7 +9625,7 @@
 			</output>
 		</layer>
 		<layer id="645" name="blocks.8/node_relu6_16/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="208780" size="800" />
+			<data element_type="f32" shape="1, 200, 1, 1" offset="206748" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9636,7 +9636,7 @@
 			</output>
 		</layer>
 		<layer id="646" name="blocks.8/node_relu6_16/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="209580" size="800" />
+			<data element_type="f32" shape="1, 200, 1, 1" offset="207548" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9689,8 +9689,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Constant_502743" type="Const" version="opset1">
-			<data element_type="i8" shape="200, 1, 1, 5, 5" offset="210380" size="5000" />
+		<layer id="648" name="Constant_314580" type="Const" version="opset1">
+			<data element_type="i8" shape="200, 1, 1, 5, 5" offset="208348" size="5000" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>200</dim>
@@ -9701,7 +9701,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="649" name="Convert_502744" type="Convert" version="opset1">
+		<layer id="649" name="Convert_314581" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9722,8 +9722,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="650" name="Constant_502745" type="Const" version="opset1">
-			<data element_type="f32" shape="200, 1, 1, 1, 1" offset="215380" size="800" />
+		<layer id="650" name="Constant_314582" type="Const" version="opset1">
+			<data element_type="f32" shape="200, 1, 1, 1, 1" offset="213348" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>200</dim>
@@ -9788,8 +9788,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="653" name="Reshape_189294" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 200, 1, 1" offset="216180" size="800" />
+		<layer id="653" name="Reshape_1133" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 200, 1, 1" offset="214148" size="800" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -9824,7 +9824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="655" name="Maximum_189296" type="Maximum" version="opset1">
+		<layer id="655" name="Maximum_1135" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9911,8 +9911,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Constant_502747" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 200, 1, 1" offset="216980" size="22400" />
+		<layer id="662" name="Constant_314584" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 200, 1, 1" offset="214948" size="22400" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
@@ -9922,7 +9922,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="663" name="Convert_502748" type="Convert" version="opset1">
+		<layer id="663" name="Convert_314585" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9941,8 +9941,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="664" name="Constant_502749" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="239380" size="448" />
+		<layer id="664" name="Constant_314586" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="237348" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10002,8 +10002,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="667" name="Reshape_189310" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="239828" size="448" />
+		<layer id="667" name="Reshape_1149" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="237796" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10039,25 +10039,25 @@
 			</output>
 		</layer>
 		<layer id="669" name="blocks.8.project/node_conv2d_37/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="240276" size="4" />
+			<data element_type="f32" shape="" offset="238244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="670" name="blocks.8.project/node_conv2d_37/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="240280" size="4" />
+			<data element_type="f32" shape="" offset="238248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="671" name="blocks.8.project/node_conv2d_37/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="240276" size="4" />
+			<data element_type="f32" shape="" offset="238244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="672" name="blocks.8.project/node_conv2d_37/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="240280" size="4" />
+			<data element_type="f32" shape="" offset="238248" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10085,22 +10085,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="674" name="Constant_502751" type="Const" version="opset1">
-			<data element_type="i8" shape="384, 112, 1, 1" offset="240284" size="43008" />
+		<layer id="674" name="Constant_314588" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 112, 1, 1" offset="238252" size="42112" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="675" name="Convert_502752" type="Convert" version="opset1">
+		<layer id="675" name="Convert_314589" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10108,18 +10108,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="676" name="Constant_502753" type="Const" version="opset1">
-			<data element_type="f32" shape="384, 1, 1, 1" offset="283292" size="1536" />
+		<layer id="676" name="Constant_314590" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1" offset="280364" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10130,13 +10130,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10144,7 +10144,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10161,7 +10161,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10170,18 +10170,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Reshape_189324" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="284828" size="1536" />
+		<layer id="679" name="Reshape_1163" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="281868" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10192,13 +10192,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10206,19 +10206,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_38">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="681" name="Maximum_189326" type="Maximum" version="opset1">
+		<layer id="681" name="Maximum_1165" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10226,7 +10226,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10238,7 +10238,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10246,51 +10246,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_18">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="683" name="blocks.9/node_relu6_18/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="286364" size="1536" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="283372" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="684" name="blocks.9/node_relu6_18/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="287900" size="1536" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="284876" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="685" name="blocks.9/node_relu6_18/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="286364" size="1536" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="283372" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="686" name="blocks.9/node_relu6_18/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="287900" size="1536" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="284876" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10301,31 +10301,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10333,17 +10333,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="688" name="Constant_502755" type="Const" version="opset1">
-			<data element_type="i8" shape="384, 1, 1, 5, 5" offset="289436" size="9600" />
+		<layer id="688" name="Constant_314592" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="286380" size="9400" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10351,11 +10351,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="689" name="Convert_502756" type="Convert" version="opset1">
+		<layer id="689" name="Convert_314593" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10364,7 +10364,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10372,11 +10372,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="690" name="Constant_502757" type="Const" version="opset1">
-			<data element_type="f32" shape="384, 1, 1, 1, 1" offset="299036" size="1536" />
+		<layer id="690" name="Constant_314594" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="295780" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10388,14 +10388,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10404,7 +10404,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10417,12 +10417,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -10432,18 +10432,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Reshape_189386" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 384, 1, 1" offset="300572" size="1536" />
+		<layer id="693" name="Reshape_1225" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="297284" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10454,13 +10454,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10468,19 +10468,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_39">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="695" name="Maximum_189388" type="Maximum" version="opset1">
+		<layer id="695" name="Maximum_1227" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10488,7 +10488,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10500,7 +10500,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10508,7 +10508,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_19">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10543,7 +10543,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10555,29 +10555,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="702" name="Constant_502759" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 384, 1, 1" offset="302108" size="43008" />
+		<layer id="702" name="Constant_314596" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 376, 1, 1" offset="298788" size="42112" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="703" name="Convert_502760" type="Convert" version="opset1">
+		<layer id="703" name="Convert_314597" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10585,14 +10585,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="704" name="Constant_502761" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="345116" size="448" />
+		<layer id="704" name="Constant_314598" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="340900" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -10607,7 +10607,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10621,7 +10621,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10632,13 +10632,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>384</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10652,8 +10652,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="707" name="Reshape_189402" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="345564" size="448" />
+		<layer id="707" name="Reshape_1241" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="341348" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -10689,25 +10689,25 @@
 			</output>
 		</layer>
 		<layer id="709" name="blocks.9.project/node_conv2d_40/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346012" size="4" />
+			<data element_type="f32" shape="" offset="341796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="710" name="blocks.9.project/node_conv2d_40/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346016" size="4" />
+			<data element_type="f32" shape="" offset="341800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="711" name="blocks.9.project/node_conv2d_40/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346012" size="4" />
+			<data element_type="f32" shape="" offset="341796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="712" name="blocks.9.project/node_conv2d_40/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346016" size="4" />
+			<data element_type="f32" shape="" offset="341800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10761,25 +10761,25 @@
 			</output>
 		</layer>
 		<layer id="715" name="blocks.9/node_add_353/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346020" size="4" />
+			<data element_type="f32" shape="" offset="341804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="716" name="blocks.9/node_add_353/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346024" size="4" />
+			<data element_type="f32" shape="" offset="341808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="717" name="blocks.9/node_add_353/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346020" size="4" />
+			<data element_type="f32" shape="" offset="341804" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="718" name="blocks.9/node_add_353/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="346024" size="4" />
+			<data element_type="f32" shape="" offset="341808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -10807,22 +10807,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="720" name="Constant_502763" type="Const" version="opset1">
-			<data element_type="i8" shape="376, 112, 1, 1" offset="346028" size="42112" />
+		<layer id="720" name="Constant_314600" type="Const" version="opset1">
+			<data element_type="i8" shape="360, 112, 1, 1" offset="341812" size="40320" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="721" name="Convert_502764" type="Convert" version="opset1">
+		<layer id="721" name="Convert_314601" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10830,18 +10830,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="722" name="Constant_502765" type="Const" version="opset1">
-			<data element_type="f32" shape="376, 1, 1, 1" offset="388140" size="1504" />
+		<layer id="722" name="Constant_314602" type="Const" version="opset1">
+			<data element_type="f32" shape="360, 1, 1, 1" offset="382132" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10852,13 +10852,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10866,7 +10866,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10883,7 +10883,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -10892,18 +10892,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="725" name="Reshape_189417" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="389644" size="1504" />
+		<layer id="725" name="Reshape_1256" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 360, 1, 1" offset="383572" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10914,13 +10914,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -10928,19 +10928,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_41">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="727" name="Maximum_189419" type="Maximum" version="opset1">
+		<layer id="727" name="Maximum_1258" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10948,7 +10948,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10960,7 +10960,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -10968,51 +10968,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_20">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="729" name="blocks.10/node_relu6_20/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="391148" size="1504" />
+			<data element_type="f32" shape="1, 360, 1, 1" offset="385012" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="730" name="blocks.10/node_relu6_20/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="392652" size="1504" />
+			<data element_type="f32" shape="1, 360, 1, 1" offset="386452" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="731" name="blocks.10/node_relu6_20/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="391148" size="1504" />
+			<data element_type="f32" shape="1, 360, 1, 1" offset="385012" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="732" name="blocks.10/node_relu6_20/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="392652" size="1504" />
+			<data element_type="f32" shape="1, 360, 1, 1" offset="386452" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11023,31 +11023,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11055,17 +11055,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="734" name="Constant_502767" type="Const" version="opset1">
-			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="394156" size="9400" />
+		<layer id="734" name="Constant_314604" type="Const" version="opset1">
+			<data element_type="i8" shape="360, 1, 1, 5, 5" offset="387892" size="9000" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -11073,11 +11073,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="735" name="Convert_502768" type="Convert" version="opset1">
+		<layer id="735" name="Convert_314605" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -11086,7 +11086,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -11094,11 +11094,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="736" name="Constant_502769" type="Const" version="opset1">
-			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="403556" size="1504" />
+		<layer id="736" name="Constant_314606" type="Const" version="opset1">
+			<data element_type="f32" shape="360, 1, 1, 1, 1" offset="396892" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11110,14 +11110,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -11126,7 +11126,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -11139,12 +11139,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -11154,18 +11154,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="739" name="Reshape_189479" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 376, 1, 1" offset="405060" size="1504" />
+		<layer id="739" name="Reshape_1318" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 360, 1, 1" offset="398332" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11176,13 +11176,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11190,19 +11190,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_42">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="741" name="Maximum_189481" type="Maximum" version="opset1">
+		<layer id="741" name="Maximum_1320" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11210,7 +11210,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11222,7 +11222,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11230,7 +11230,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_21">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11265,7 +11265,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -11277,29 +11277,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="748" name="Constant_502771" type="Const" version="opset1">
-			<data element_type="i8" shape="112, 376, 1, 1" offset="406564" size="42112" />
+		<layer id="748" name="Constant_314608" type="Const" version="opset1">
+			<data element_type="i8" shape="112, 360, 1, 1" offset="399772" size="40320" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="749" name="Convert_502772" type="Convert" version="opset1">
+		<layer id="749" name="Convert_314609" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11307,14 +11307,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="750" name="Constant_502773" type="Const" version="opset1">
-			<data element_type="f32" shape="112, 1, 1, 1" offset="448676" size="448" />
+		<layer id="750" name="Constant_314610" type="Const" version="opset1">
+			<data element_type="f32" shape="112, 1, 1, 1" offset="440092" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
@@ -11329,7 +11329,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11343,7 +11343,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11354,13 +11354,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>112</dim>
-					<dim>376</dim>
+					<dim>360</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -11374,8 +11374,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="753" name="Reshape_189495" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 112, 1, 1" offset="449124" size="448" />
+		<layer id="753" name="Reshape_1334" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 112, 1, 1" offset="440540" size="448" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11411,25 +11411,25 @@
 			</output>
 		</layer>
 		<layer id="755" name="blocks.10.project/node_conv2d_43/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449572" size="4" />
+			<data element_type="f32" shape="" offset="440988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="756" name="blocks.10.project/node_conv2d_43/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449576" size="4" />
+			<data element_type="f32" shape="" offset="440992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="757" name="blocks.10.project/node_conv2d_43/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449572" size="4" />
+			<data element_type="f32" shape="" offset="440988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="758" name="blocks.10.project/node_conv2d_43/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449576" size="4" />
+			<data element_type="f32" shape="" offset="440992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11483,25 +11483,25 @@
 			</output>
 		</layer>
 		<layer id="761" name="blocks.10/node_add_372/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449580" size="4" />
+			<data element_type="f32" shape="" offset="440996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="762" name="blocks.10/node_add_372/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449584" size="4" />
+			<data element_type="f32" shape="" offset="441000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="763" name="blocks.10/node_add_372/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449580" size="4" />
+			<data element_type="f32" shape="" offset="440996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="764" name="blocks.10/node_add_372/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="449584" size="4" />
+			<data element_type="f32" shape="" offset="441000" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11529,8 +11529,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="766" name="Constant_502775" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 112, 1, 1" offset="449588" size="7168" />
+		<layer id="766" name="Constant_314612" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 112, 1, 1" offset="441004" size="7168" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11540,7 +11540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="767" name="Convert_502776" type="Convert" version="opset1">
+		<layer id="767" name="Convert_314613" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11559,8 +11559,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="768" name="Constant_502777" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="456756" size="256" />
+		<layer id="768" name="Constant_314614" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="448172" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11620,8 +11620,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="771" name="Reshape_189830" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="457012" size="256" />
+		<layer id="771" name="Reshape_1669" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="448428" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11657,25 +11657,25 @@
 			</output>
 		</layer>
 		<layer id="773" name="lateral.3.1/node_Conv_559/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457268" size="4" />
+			<data element_type="f32" shape="" offset="448684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="774" name="lateral.3.1/node_Conv_559/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457272" size="4" />
+			<data element_type="f32" shape="" offset="448688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="775" name="lateral.3.1/node_Conv_559/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457268" size="4" />
+			<data element_type="f32" shape="" offset="448684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="776" name="lateral.3.1/node_Conv_559/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457272" size="4" />
+			<data element_type="f32" shape="" offset="448688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11729,7 +11729,7 @@
 			</output>
 		</layer>
 		<layer id="780" name="/node_avg_pool2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457276" size="4" />
+			<data element_type="f32" shape="" offset="448692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11741,7 +11741,7 @@
 			</output>
 		</layer>
 		<layer id="782" name="/node_avg_pool2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="457276" size="4" />
+			<data element_type="f32" shape="" offset="448692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11769,8 +11769,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="784" name="Constant_502779" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 16, 1, 1" offset="457280" size="1024" />
+		<layer id="784" name="Constant_314616" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 16, 1, 1" offset="448696" size="1024" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -11780,7 +11780,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="785" name="Convert_502780" type="Convert" version="opset1">
+		<layer id="785" name="Convert_314617" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11799,8 +11799,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="786" name="Constant_502781" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="458304" size="256" />
+		<layer id="786" name="Constant_314618" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="449720" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -11860,8 +11860,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="789" name="Reshape_189896" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="458560" size="256" />
+		<layer id="789" name="Reshape_1735" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="449976" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -11897,25 +11897,25 @@
 			</output>
 		</layer>
 		<layer id="791" name="to_decoder.2/node_conv2d_62/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458816" size="4" />
+			<data element_type="f32" shape="" offset="450232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="792" name="to_decoder.2/node_conv2d_62/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458820" size="4" />
+			<data element_type="f32" shape="" offset="450236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="793" name="to_decoder.2/node_conv2d_62/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458816" size="4" />
+			<data element_type="f32" shape="" offset="450232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="794" name="to_decoder.2/node_conv2d_62/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458820" size="4" />
+			<data element_type="f32" shape="" offset="450236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -11969,25 +11969,25 @@
 			</output>
 		</layer>
 		<layer id="797" name="/node_add_499/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458824" size="4" />
+			<data element_type="f32" shape="" offset="450240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="798" name="/node_add_499/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458828" size="4" />
+			<data element_type="f32" shape="" offset="450244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="799" name="/node_add_499/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458824" size="4" />
+			<data element_type="f32" shape="" offset="450240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="800" name="/node_add_499/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="458828" size="4" />
+			<data element_type="f32" shape="" offset="450244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12015,8 +12015,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="802" name="Constant_502783" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 3, 3" offset="458832" size="13824" />
+		<layer id="802" name="Constant_314620" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 3, 3" offset="450248" size="13824" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -12026,7 +12026,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="803" name="Convert_502784" type="Convert" version="opset1">
+		<layer id="803" name="Convert_314621" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12045,8 +12045,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Constant_502785" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="472656" size="192" />
+		<layer id="804" name="Constant_314622" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="464072" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -12106,8 +12106,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="807" name="Reshape_188825" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="472848" size="192" />
+		<layer id="807" name="Reshape_664" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="464264" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -12167,7 +12167,7 @@
 			</output>
 		</layer>
 		<layer id="811" name="/node_relu_5/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="473040" size="4" />
+			<data element_type="f32" shape="" offset="464456" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12179,7 +12179,7 @@
 			</output>
 		</layer>
 		<layer id="813" name="/node_relu_5/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="473040" size="4" />
+			<data element_type="f32" shape="" offset="464456" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12207,8 +12207,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="815" name="Constant_502787" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 1, 1" offset="473044" size="3072" />
+		<layer id="815" name="Constant_314624" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 1, 1" offset="464460" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -12218,7 +12218,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="816" name="Convert_502788" type="Convert" version="opset1">
+		<layer id="816" name="Convert_314625" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12237,8 +12237,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="817" name="Constant_502789" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="476116" size="256" />
+		<layer id="817" name="Constant_314626" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="467532" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -12299,25 +12299,25 @@
 			</output>
 		</layer>
 		<layer id="820" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476372" size="4" />
+			<data element_type="f32" shape="" offset="467788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="821" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476376" size="4" />
+			<data element_type="f32" shape="" offset="467792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="822" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476372" size="4" />
+			<data element_type="f32" shape="" offset="467788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="823" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476376" size="4" />
+			<data element_type="f32" shape="" offset="467792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12371,25 +12371,25 @@
 			</output>
 		</layer>
 		<layer id="826" name="/node_add_506/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476380" size="4" />
+			<data element_type="f32" shape="" offset="467796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="827" name="/node_add_506/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476384" size="4" />
+			<data element_type="f32" shape="" offset="467800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="828" name="/node_add_506/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476380" size="4" />
+			<data element_type="f32" shape="" offset="467796" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="829" name="/node_add_506/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="476384" size="4" />
+			<data element_type="f32" shape="" offset="467800" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -12417,22 +12417,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="831" name="Constant_502791" type="Const" version="opset1">
-			<data element_type="i8" shape="288, 112, 1, 1" offset="476388" size="32256" />
+		<layer id="831" name="Constant_314628" type="Const" version="opset1">
+			<data element_type="i8" shape="280, 112, 1, 1" offset="467804" size="31360" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="832" name="Convert_502792" type="Convert" version="opset1">
+		<layer id="832" name="Convert_314629" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12440,18 +12440,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="833" name="Constant_502793" type="Const" version="opset1">
-			<data element_type="f32" shape="288, 1, 1, 1" offset="508644" size="1152" />
+		<layer id="833" name="Constant_314630" type="Const" version="opset1">
+			<data element_type="f32" shape="280, 1, 1, 1" offset="499164" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12462,13 +12462,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12476,7 +12476,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12493,7 +12493,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>112</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12502,18 +12502,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="836" name="Reshape_189510" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="509796" size="1152" />
+		<layer id="836" name="Reshape_1349" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 280, 1, 1" offset="500284" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12524,13 +12524,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12538,19 +12538,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_44">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="838" name="Maximum_189512" type="Maximum" version="opset1">
+		<layer id="838" name="Maximum_1351" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12558,7 +12558,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12570,7 +12570,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12578,51 +12578,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_22">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="840" name="blocks.11/node_relu6_22/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="510948" size="1152" />
+			<data element_type="f32" shape="1, 280, 1, 1" offset="501404" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="841" name="blocks.11/node_relu6_22/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="512100" size="1152" />
+			<data element_type="f32" shape="1, 280, 1, 1" offset="502524" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="842" name="blocks.11/node_relu6_22/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="510948" size="1152" />
+			<data element_type="f32" shape="1, 280, 1, 1" offset="501404" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="843" name="blocks.11/node_relu6_22/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="512100" size="1152" />
+			<data element_type="f32" shape="1, 280, 1, 1" offset="502524" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12633,31 +12633,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12665,17 +12665,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="Constant_502795" type="Const" version="opset1">
-			<data element_type="i8" shape="288, 1, 1, 5, 5" offset="513252" size="7200" />
+		<layer id="845" name="Constant_314632" type="Const" version="opset1">
+			<data element_type="i8" shape="280, 1, 1, 5, 5" offset="503644" size="7000" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12683,11 +12683,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="Convert_502796" type="Convert" version="opset1">
+		<layer id="846" name="Convert_314633" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12696,7 +12696,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12704,11 +12704,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="847" name="Constant_502797" type="Const" version="opset1">
-			<data element_type="f32" shape="288, 1, 1, 1, 1" offset="520452" size="1152" />
+		<layer id="847" name="Constant_314634" type="Const" version="opset1">
+			<data element_type="f32" shape="280, 1, 1, 1, 1" offset="510644" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12720,14 +12720,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -12736,7 +12736,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12749,12 +12749,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -12764,18 +12764,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="850" name="Reshape_189572" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 288, 1, 1" offset="521604" size="1152" />
+		<layer id="850" name="Reshape_1411" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 280, 1, 1" offset="511764" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12786,13 +12786,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12800,19 +12800,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_45">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="852" name="Maximum_189574" type="Maximum" version="opset1">
+		<layer id="852" name="Maximum_1413" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12820,7 +12820,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12832,7 +12832,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12840,7 +12840,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_23">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12875,7 +12875,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -12887,29 +12887,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Constant_502799" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 288, 1, 1" offset="522756" size="55296" />
+		<layer id="859" name="Constant_314636" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 280, 1, 1" offset="512884" size="53760" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="Convert_502800" type="Convert" version="opset1">
+		<layer id="860" name="Convert_314637" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12917,14 +12917,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="861" name="Constant_502801" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="578052" size="768" />
+		<layer id="861" name="Constant_314638" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="566644" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -12939,7 +12939,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12953,7 +12953,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12964,13 +12964,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>288</dim>
+					<dim>280</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -12984,8 +12984,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="864" name="Reshape_189588" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="578820" size="768" />
+		<layer id="864" name="Reshape_1427" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="567412" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13021,25 +13021,25 @@
 			</output>
 		</layer>
 		<layer id="866" name="blocks.11.project/node_conv2d_46/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="579588" size="4" />
+			<data element_type="f32" shape="" offset="568180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="867" name="blocks.11.project/node_conv2d_46/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="579592" size="4" />
+			<data element_type="f32" shape="" offset="568184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="868" name="blocks.11.project/node_conv2d_46/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="579588" size="4" />
+			<data element_type="f32" shape="" offset="568180" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="869" name="blocks.11.project/node_conv2d_46/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="579592" size="4" />
+			<data element_type="f32" shape="" offset="568184" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13067,22 +13067,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="871" name="Constant_502803" type="Const" version="opset1">
-			<data element_type="i8" shape="456, 192, 1, 1" offset="579596" size="87552" />
+		<layer id="871" name="Constant_314640" type="Const" version="opset1">
+			<data element_type="i8" shape="448, 192, 1, 1" offset="568188" size="86016" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="872" name="Convert_502804" type="Convert" version="opset1">
+		<layer id="872" name="Convert_314641" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13090,18 +13090,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="873" name="Constant_502805" type="Const" version="opset1">
-			<data element_type="f32" shape="456, 1, 1, 1" offset="667148" size="1824" />
+		<layer id="873" name="Constant_314642" type="Const" version="opset1">
+			<data element_type="f32" shape="448, 1, 1, 1" offset="654204" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13112,13 +13112,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13126,7 +13126,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13143,7 +13143,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13152,18 +13152,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="876" name="Reshape_189602" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="668972" size="1824" />
+		<layer id="876" name="Reshape_1441" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 448, 1, 1" offset="655996" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13174,13 +13174,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13188,19 +13188,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_47">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="878" name="Maximum_189604" type="Maximum" version="opset1">
+		<layer id="878" name="Maximum_1443" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13208,7 +13208,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13220,7 +13220,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13228,51 +13228,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_24">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="880" name="blocks.12/node_relu6_24/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="670796" size="1824" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="657788" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="881" name="blocks.12/node_relu6_24/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="672620" size="1824" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="659580" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="882" name="blocks.12/node_relu6_24/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="670796" size="1824" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="657788" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="883" name="blocks.12/node_relu6_24/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="672620" size="1824" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="659580" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13283,31 +13283,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13315,17 +13315,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="885" name="Constant_502807" type="Const" version="opset1">
-			<data element_type="i8" shape="456, 1, 1, 5, 5" offset="674444" size="11400" />
+		<layer id="885" name="Constant_314644" type="Const" version="opset1">
+			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="661372" size="11200" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13333,11 +13333,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="886" name="Convert_502808" type="Convert" version="opset1">
+		<layer id="886" name="Convert_314645" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13346,7 +13346,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13354,11 +13354,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="887" name="Constant_502809" type="Const" version="opset1">
-			<data element_type="f32" shape="456, 1, 1, 1, 1" offset="685844" size="1824" />
+		<layer id="887" name="Constant_314646" type="Const" version="opset1">
+			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="672572" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13370,14 +13370,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13386,7 +13386,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13399,12 +13399,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -13414,18 +13414,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="890" name="Reshape_189664" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 456, 1, 1" offset="687668" size="1824" />
+		<layer id="890" name="Reshape_1503" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 448, 1, 1" offset="674364" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13436,13 +13436,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13450,19 +13450,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_48">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="892" name="Maximum_189666" type="Maximum" version="opset1">
+		<layer id="892" name="Maximum_1505" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13470,7 +13470,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13482,7 +13482,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13490,7 +13490,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_25">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13525,7 +13525,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13537,29 +13537,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="899" name="Constant_502811" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 456, 1, 1" offset="689492" size="87552" />
+		<layer id="899" name="Constant_314648" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 448, 1, 1" offset="676156" size="86016" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="900" name="Convert_502812" type="Convert" version="opset1">
+		<layer id="900" name="Convert_314649" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13567,14 +13567,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="901" name="Constant_502813" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="777044" size="768" />
+		<layer id="901" name="Constant_314650" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="762172" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -13589,7 +13589,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13603,7 +13603,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13614,13 +13614,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>456</dim>
+					<dim>448</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13634,8 +13634,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="904" name="Reshape_189680" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="777812" size="768" />
+		<layer id="904" name="Reshape_1519" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="762940" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13671,25 +13671,25 @@
 			</output>
 		</layer>
 		<layer id="906" name="blocks.12.project/node_conv2d_49/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778580" size="4" />
+			<data element_type="f32" shape="" offset="763708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="907" name="blocks.12.project/node_conv2d_49/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778584" size="4" />
+			<data element_type="f32" shape="" offset="763712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="908" name="blocks.12.project/node_conv2d_49/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778580" size="4" />
+			<data element_type="f32" shape="" offset="763708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="909" name="blocks.12.project/node_conv2d_49/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778584" size="4" />
+			<data element_type="f32" shape="" offset="763712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13743,25 +13743,25 @@
 			</output>
 		</layer>
 		<layer id="912" name="blocks.12/node_add_409/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778588" size="4" />
+			<data element_type="f32" shape="" offset="763716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="913" name="blocks.12/node_add_409/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778592" size="4" />
+			<data element_type="f32" shape="" offset="763720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="914" name="blocks.12/node_add_409/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778588" size="4" />
+			<data element_type="f32" shape="" offset="763716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="915" name="blocks.12/node_add_409/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="778592" size="4" />
+			<data element_type="f32" shape="" offset="763720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13789,22 +13789,22 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="917" name="Constant_502815" type="Const" version="opset1">
-			<data element_type="i8" shape="400, 192, 1, 1" offset="778596" size="76800" />
+		<layer id="917" name="Constant_314652" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 192, 1, 1" offset="763724" size="72192" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="918" name="Convert_502816" type="Convert" version="opset1">
+		<layer id="918" name="Convert_314653" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13812,18 +13812,18 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="919" name="Constant_502817" type="Const" version="opset1">
-			<data element_type="f32" shape="400, 1, 1, 1" offset="855396" size="1600" />
+		<layer id="919" name="Constant_314654" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1" offset="835916" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13834,13 +13834,13 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13848,7 +13848,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13865,7 +13865,7 @@
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>192</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -13874,18 +13874,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="922" name="Reshape_189695" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="856996" size="1600" />
+		<layer id="922" name="Reshape_1534" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="837420" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13896,13 +13896,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -13910,19 +13910,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_50">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Maximum_189697" type="Maximum" version="opset1">
+		<layer id="924" name="Maximum_1536" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13930,7 +13930,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13942,7 +13942,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -13950,51 +13950,51 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_26">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="926" name="blocks.13/node_relu6_26/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="858596" size="1600" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="283372" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="927" name="blocks.13/node_relu6_26/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="860196" size="1600" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="838924" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="928" name="blocks.13/node_relu6_26/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="858596" size="1600" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="283372" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
 		<layer id="929" name="blocks.13/node_relu6_26/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="860196" size="1600" />
+			<data element_type="f32" shape="1, 376, 1, 1" offset="838924" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14005,31 +14005,31 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="3" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 				<port id="4" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14037,17 +14037,17 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="931" name="Constant_502819" type="Const" version="opset1">
-			<data element_type="i8" shape="400, 1, 1, 5, 5" offset="861796" size="10000" />
+		<layer id="931" name="Constant_314656" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="840428" size="9400" />
 			<output>
 				<port id="0" precision="I8">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -14055,11 +14055,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="932" name="Convert_502820" type="Convert" version="opset1">
+		<layer id="932" name="Convert_314657" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -14068,7 +14068,7 @@
 			</input>
 			<output>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -14076,11 +14076,11 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="933" name="Constant_502821" type="Const" version="opset1">
-			<data element_type="f32" shape="400, 1, 1, 1, 1" offset="871796" size="1600" />
+		<layer id="933" name="Constant_314658" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="849828" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -14092,14 +14092,14 @@
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
 					<dim>5</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>1</dim>
@@ -14108,7 +14108,7 @@
 			</input>
 			<output>
 				<port id="2" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -14121,12 +14121,12 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>5</dim>
@@ -14136,18 +14136,18 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="936" name="Reshape_189757" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 400, 1, 1" offset="873396" size="1600" />
+		<layer id="936" name="Reshape_1596" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="851332" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14158,13 +14158,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14172,19 +14172,19 @@
 			<output>
 				<port id="2" precision="FP32" names="conv2d_51">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="938" name="Maximum_189759" type="Maximum" version="opset1">
+		<layer id="938" name="Maximum_1598" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -14192,7 +14192,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -14204,7 +14204,7 @@
 				<port id="0" precision="FP32" />
 				<port id="1" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -14212,7 +14212,7 @@
 			<output>
 				<port id="2" precision="FP32" names="relu6_27">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -14225,7 +14225,7 @@
 			</output>
 		</layer>
 		<layer id="941" name="blocks.13/node_relu6_27/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="874996" size="4" />
+			<data element_type="f32" shape="" offset="852836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14237,7 +14237,7 @@
 			</output>
 		</layer>
 		<layer id="943" name="blocks.13/node_relu6_27/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="874996" size="4" />
+			<data element_type="f32" shape="" offset="852836" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14247,7 +14247,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
@@ -14259,29 +14259,29 @@
 			<output>
 				<port id="5" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="945" name="Constant_502823" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 400, 1, 1" offset="875000" size="76800" />
+		<layer id="945" name="Constant_314660" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 376, 1, 1" offset="852840" size="72192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="946" name="Convert_502824" type="Convert" version="opset1">
+		<layer id="946" name="Convert_314661" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14289,14 +14289,14 @@
 			<output>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="947" name="Constant_502825" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="951800" size="768" />
+		<layer id="947" name="Constant_314662" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="925032" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -14311,7 +14311,7 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14325,7 +14325,7 @@
 			<output>
 				<port id="2" precision="FP32">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14336,13 +14336,13 @@
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>-1</dim>
 					<dim>-1</dim>
 				</port>
 				<port id="1" precision="FP32">
 					<dim>192</dim>
-					<dim>400</dim>
+					<dim>376</dim>
 					<dim>1</dim>
 					<dim>1</dim>
 				</port>
@@ -14356,8 +14356,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="950" name="Reshape_189773" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="952568" size="768" />
+		<layer id="950" name="Reshape_1612" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="925800" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14393,25 +14393,25 @@
 			</output>
 		</layer>
 		<layer id="952" name="blocks.13.project/node_conv2d_52/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953336" size="4" />
+			<data element_type="f32" shape="" offset="926568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="953" name="blocks.13.project/node_conv2d_52/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953340" size="4" />
+			<data element_type="f32" shape="" offset="926572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="954" name="blocks.13.project/node_conv2d_52/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953336" size="4" />
+			<data element_type="f32" shape="" offset="926568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="955" name="blocks.13.project/node_conv2d_52/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953340" size="4" />
+			<data element_type="f32" shape="" offset="926572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14465,25 +14465,25 @@
 			</output>
 		</layer>
 		<layer id="958" name="blocks.13/node_add_428/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953344" size="4" />
+			<data element_type="f32" shape="" offset="926576" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="959" name="blocks.13/node_add_428/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953348" size="4" />
+			<data element_type="f32" shape="" offset="926580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="960" name="blocks.13/node_add_428/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953344" size="4" />
+			<data element_type="f32" shape="" offset="926576" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="961" name="blocks.13/node_add_428/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953348" size="4" />
+			<data element_type="f32" shape="" offset="926580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14511,8 +14511,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="963" name="Constant_502827" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 192, 1, 1" offset="953352" size="18432" />
+		<layer id="963" name="Constant_314664" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 192, 1, 1" offset="926584" size="18432" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14522,7 +14522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="964" name="Convert_502828" type="Convert" version="opset1">
+		<layer id="964" name="Convert_314665" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14541,8 +14541,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="965" name="Constant_502829" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="971784" size="384" />
+		<layer id="965" name="Constant_314666" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="945016" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14602,8 +14602,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="968" name="Reshape_189844" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="972168" size="384" />
+		<layer id="968" name="Reshape_1683" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="945400" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14639,25 +14639,25 @@
 			</output>
 		</layer>
 		<layer id="970" name="lateral.4.1/node_Conv_561/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972552" size="4" />
+			<data element_type="f32" shape="" offset="945784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="971" name="lateral.4.1/node_Conv_561/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972556" size="4" />
+			<data element_type="f32" shape="" offset="945788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="972" name="lateral.4.1/node_Conv_561/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972552" size="4" />
+			<data element_type="f32" shape="" offset="945784" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="973" name="lateral.4.1/node_Conv_561/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972556" size="4" />
+			<data element_type="f32" shape="" offset="945788" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14711,7 +14711,7 @@
 			</output>
 		</layer>
 		<layer id="977" name="/node_avg_pool2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972560" size="4" />
+			<data element_type="f32" shape="" offset="945792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14723,7 +14723,7 @@
 			</output>
 		</layer>
 		<layer id="979" name="/node_avg_pool2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="972560" size="4" />
+			<data element_type="f32" shape="" offset="945792" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14751,8 +14751,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="981" name="Constant_502831" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 16, 1, 1" offset="972564" size="1536" />
+		<layer id="981" name="Constant_314668" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 16, 1, 1" offset="945796" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14762,7 +14762,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="982" name="Convert_502832" type="Convert" version="opset1">
+		<layer id="982" name="Convert_314669" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14781,8 +14781,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="983" name="Constant_502833" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="974100" size="384" />
+		<layer id="983" name="Constant_314670" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="947332" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14842,8 +14842,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="986" name="Reshape_189915" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="974484" size="384" />
+		<layer id="986" name="Reshape_1754" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="947716" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14879,25 +14879,25 @@
 			</output>
 		</layer>
 		<layer id="988" name="to_decoder.3/node_conv2d_64/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974868" size="4" />
+			<data element_type="f32" shape="" offset="948100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="989" name="to_decoder.3/node_conv2d_64/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974872" size="4" />
+			<data element_type="f32" shape="" offset="948104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="990" name="to_decoder.3/node_conv2d_64/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974868" size="4" />
+			<data element_type="f32" shape="" offset="948100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="991" name="to_decoder.3/node_conv2d_64/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974872" size="4" />
+			<data element_type="f32" shape="" offset="948104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14951,25 +14951,25 @@
 			</output>
 		</layer>
 		<layer id="994" name="/node_add_516/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974876" size="4" />
+			<data element_type="f32" shape="" offset="948108" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="995" name="/node_add_516/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974880" size="4" />
+			<data element_type="f32" shape="" offset="948112" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="996" name="/node_add_516/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974876" size="4" />
+			<data element_type="f32" shape="" offset="948108" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="997" name="/node_add_516/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974880" size="4" />
+			<data element_type="f32" shape="" offset="948112" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14997,8 +14997,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="999" name="Constant_502835" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 3, 3" offset="974884" size="27648" />
+		<layer id="999" name="Constant_314672" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 3, 3" offset="948116" size="27648" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15008,7 +15008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1000" name="Convert_502836" type="Convert" version="opset1">
+		<layer id="1000" name="Convert_314673" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15027,8 +15027,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1001" name="Constant_502837" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="1002532" size="256" />
+		<layer id="1001" name="Constant_314674" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="975764" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15088,8 +15088,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1004" name="Reshape_188840" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="1002788" size="256" />
+		<layer id="1004" name="Reshape_679" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="976020" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15149,7 +15149,7 @@
 			</output>
 		</layer>
 		<layer id="1008" name="/node_relu_6/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1003044" size="4" />
+			<data element_type="f32" shape="" offset="976276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15161,7 +15161,7 @@
 			</output>
 		</layer>
 		<layer id="1010" name="/node_relu_6/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1003044" size="4" />
+			<data element_type="f32" shape="" offset="976276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15189,8 +15189,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1012" name="Constant_502839" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 64, 1, 1" offset="1003048" size="6144" />
+		<layer id="1012" name="Constant_314676" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 64, 1, 1" offset="976280" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -15200,7 +15200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1013" name="Convert_502840" type="Convert" version="opset1">
+		<layer id="1013" name="Convert_314677" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15219,8 +15219,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1014" name="Constant_502841" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="1009192" size="384" />
+		<layer id="1014" name="Constant_314678" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="982424" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -15281,25 +15281,25 @@
 			</output>
 		</layer>
 		<layer id="1017" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009576" size="4" />
+			<data element_type="f32" shape="" offset="982808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1018" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009580" size="4" />
+			<data element_type="f32" shape="" offset="982812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1019" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009576" size="4" />
+			<data element_type="f32" shape="" offset="982808" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1020" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009580" size="4" />
+			<data element_type="f32" shape="" offset="982812" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15377,7 +15377,7 @@
 			</output>
 		</layer>
 		<layer id="1025" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009584" size="4" />
+			<data element_type="f32" shape="" offset="982816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15389,7 +15389,7 @@
 			</output>
 		</layer>
 		<layer id="1027" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1009584" size="4" />
+			<data element_type="f32" shape="" offset="982816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15417,8 +15417,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1029" name="Constant_502843" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 96, 3, 3" offset="1009588" size="82944" />
+		<layer id="1029" name="Constant_314680" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 96, 3, 3" offset="982820" size="82944" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -15428,7 +15428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1030" name="Convert_502844" type="Convert" version="opset1">
+		<layer id="1030" name="Convert_314681" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15447,8 +15447,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1031" name="Constant_502845" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="1092532" size="384" />
+		<layer id="1031" name="Constant_314682" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="1065764" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -15508,8 +15508,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Reshape_189934" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="1092916" size="384" />
+		<layer id="1034" name="Reshape_1773" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="1066148" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15569,7 +15569,7 @@
 			</output>
 		</layer>
 		<layer id="1038" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1093300" size="4" />
+			<data element_type="f32" shape="" offset="1066532" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15581,7 +15581,7 @@
 			</output>
 		</layer>
 		<layer id="1040" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1093300" size="4" />
+			<data element_type="f32" shape="" offset="1066532" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15609,8 +15609,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1042" name="Constant_502847" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 96, 1, 1" offset="1093304" size="6144" />
+		<layer id="1042" name="Constant_314684" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 96, 1, 1" offset="1066536" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15620,7 +15620,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1043" name="Convert_502848" type="Convert" version="opset1">
+		<layer id="1043" name="Convert_314685" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15639,8 +15639,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1044" name="Constant_502849" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="1099448" size="256" />
+		<layer id="1044" name="Constant_314686" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="1072680" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15700,8 +15700,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1047" name="Reshape_189949" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="1099704" size="256" />
+		<layer id="1047" name="Reshape_1788" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="1072936" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15737,25 +15737,25 @@
 			</output>
 		</layer>
 		<layer id="1049" name="narrow.3.1/node_Conv_569/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099960" size="4" />
+			<data element_type="f32" shape="" offset="1073192" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1050" name="narrow.3.1/node_Conv_569/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099964" size="4" />
+			<data element_type="f32" shape="" offset="1073196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1051" name="narrow.3.1/node_Conv_569/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099960" size="4" />
+			<data element_type="f32" shape="" offset="1073192" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1052" name="narrow.3.1/node_Conv_569/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099964" size="4" />
+			<data element_type="f32" shape="" offset="1073196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15784,7 +15784,7 @@
 			</output>
 		</layer>
 		<layer id="1054" name="val_305" type="Const" version="opset1">
-			<data element_type="f32" shape="4" offset="1099968" size="16" />
+			<data element_type="f32" shape="4" offset="1073200" size="16" />
 			<output>
 				<port id="0" precision="FP32" names="val_305">
 					<dim>4</dim>
@@ -15814,25 +15814,25 @@
 			</output>
 		</layer>
 		<layer id="1056" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099984" size="4" />
+			<data element_type="f32" shape="" offset="1073216" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1057" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099988" size="4" />
+			<data element_type="f32" shape="" offset="1073220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1058" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099984" size="4" />
+			<data element_type="f32" shape="" offset="1073216" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1059" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099988" size="4" />
+			<data element_type="f32" shape="" offset="1073220" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15886,25 +15886,25 @@
 			</output>
 		</layer>
 		<layer id="1062" name="/node_add_561/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099992" size="4" />
+			<data element_type="f32" shape="" offset="1073224" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1063" name="/node_add_561/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099996" size="4" />
+			<data element_type="f32" shape="" offset="1073228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1064" name="/node_add_561/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099992" size="4" />
+			<data element_type="f32" shape="" offset="1073224" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1065" name="/node_add_561/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1099996" size="4" />
+			<data element_type="f32" shape="" offset="1073228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15957,7 +15957,7 @@
 			</output>
 		</layer>
 		<layer id="1069" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1100000" size="4" />
+			<data element_type="f32" shape="" offset="1073232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15969,7 +15969,7 @@
 			</output>
 		</layer>
 		<layer id="1071" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1100000" size="4" />
+			<data element_type="f32" shape="" offset="1073232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -15997,8 +15997,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1073" name="Constant_502851" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 64, 3, 3" offset="1100004" size="36864" />
+		<layer id="1073" name="Constant_314688" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 64, 3, 3" offset="1073236" size="36864" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -16008,7 +16008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1074" name="Convert_502852" type="Convert" version="opset1">
+		<layer id="1074" name="Convert_314689" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16027,8 +16027,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1075" name="Constant_502853" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="1136868" size="256" />
+		<layer id="1075" name="Constant_314690" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="1110100" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -16088,8 +16088,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1078" name="Reshape_189968" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="1137124" size="256" />
+		<layer id="1078" name="Reshape_1807" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="1110356" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16125,25 +16125,25 @@
 			</output>
 		</layer>
 		<layer id="1080" name="mix.3.1/node_Conv_571/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137380" size="4" />
+			<data element_type="f32" shape="" offset="1110612" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1081" name="mix.3.1/node_Conv_571/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137384" size="4" />
+			<data element_type="f32" shape="" offset="1110616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1082" name="mix.3.1/node_Conv_571/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137380" size="4" />
+			<data element_type="f32" shape="" offset="1110612" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1083" name="mix.3.1/node_Conv_571/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137384" size="4" />
+			<data element_type="f32" shape="" offset="1110616" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16221,7 +16221,7 @@
 			</output>
 		</layer>
 		<layer id="1088" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137388" size="4" />
+			<data element_type="f32" shape="" offset="1110620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16233,7 +16233,7 @@
 			</output>
 		</layer>
 		<layer id="1090" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1137388" size="4" />
+			<data element_type="f32" shape="" offset="1110620" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16261,8 +16261,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1092" name="Constant_502855" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 64, 1, 1" offset="1137392" size="3072" />
+		<layer id="1092" name="Constant_314692" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 64, 1, 1" offset="1110624" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16272,7 +16272,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1093" name="Convert_502856" type="Convert" version="opset1">
+		<layer id="1093" name="Convert_314693" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16291,8 +16291,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1094" name="Constant_502857" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="1140464" size="192" />
+		<layer id="1094" name="Constant_314694" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="1113696" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16352,8 +16352,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1097" name="Reshape_189984" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="1140656" size="192" />
+		<layer id="1097" name="Reshape_1823" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="1113888" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16389,25 +16389,25 @@
 			</output>
 		</layer>
 		<layer id="1099" name="narrow.2.1/node_Conv_573/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140848" size="4" />
+			<data element_type="f32" shape="" offset="1114080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1100" name="narrow.2.1/node_Conv_573/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140852" size="4" />
+			<data element_type="f32" shape="" offset="1114084" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1101" name="narrow.2.1/node_Conv_573/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140848" size="4" />
+			<data element_type="f32" shape="" offset="1114080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1102" name="narrow.2.1/node_Conv_573/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140852" size="4" />
+			<data element_type="f32" shape="" offset="1114084" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16458,25 +16458,25 @@
 			</output>
 		</layer>
 		<layer id="1105" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140856" size="4" />
+			<data element_type="f32" shape="" offset="1114088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1106" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140860" size="4" />
+			<data element_type="f32" shape="" offset="1114092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1107" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140856" size="4" />
+			<data element_type="f32" shape="" offset="1114088" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1108" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140860" size="4" />
+			<data element_type="f32" shape="" offset="1114092" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16530,25 +16530,25 @@
 			</output>
 		</layer>
 		<layer id="1111" name="/node_add_590/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140864" size="4" />
+			<data element_type="f32" shape="" offset="1114096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1112" name="/node_add_590/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140868" size="4" />
+			<data element_type="f32" shape="" offset="1114100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1113" name="/node_add_590/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140864" size="4" />
+			<data element_type="f32" shape="" offset="1114096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1114" name="/node_add_590/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140868" size="4" />
+			<data element_type="f32" shape="" offset="1114100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16601,7 +16601,7 @@
 			</output>
 		</layer>
 		<layer id="1118" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140868" size="4" />
+			<data element_type="f32" shape="" offset="1114104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16613,7 +16613,7 @@
 			</output>
 		</layer>
 		<layer id="1120" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1140868" size="4" />
+			<data element_type="f32" shape="" offset="1114104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16641,8 +16641,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1122" name="Constant_502859" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 48, 3, 3" offset="1140872" size="20736" />
+		<layer id="1122" name="Constant_314696" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 48, 3, 3" offset="1114108" size="20736" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16652,7 +16652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1123" name="Convert_502860" type="Convert" version="opset1">
+		<layer id="1123" name="Convert_314697" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16671,8 +16671,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1124" name="Constant_502861" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="1161608" size="192" />
+		<layer id="1124" name="Constant_314698" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="1134844" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16732,8 +16732,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1127" name="Reshape_190002" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="1161800" size="192" />
+		<layer id="1127" name="Reshape_1841" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="1135036" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16769,25 +16769,25 @@
 			</output>
 		</layer>
 		<layer id="1129" name="mix.2.1/node_Conv_575/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1161992" size="4" />
+			<data element_type="f32" shape="" offset="1135228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1130" name="mix.2.1/node_Conv_575/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1161996" size="4" />
+			<data element_type="f32" shape="" offset="1135232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1131" name="mix.2.1/node_Conv_575/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1161992" size="4" />
+			<data element_type="f32" shape="" offset="1135228" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1132" name="mix.2.1/node_Conv_575/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1161996" size="4" />
+			<data element_type="f32" shape="" offset="1135232" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16865,7 +16865,7 @@
 			</output>
 		</layer>
 		<layer id="1137" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1162000" size="4" />
+			<data element_type="f32" shape="" offset="1135236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16877,7 +16877,7 @@
 			</output>
 		</layer>
 		<layer id="1139" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1162000" size="4" />
+			<data element_type="f32" shape="" offset="1135236" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -16905,8 +16905,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1141" name="Constant_502863" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="1162004" size="1152" />
+		<layer id="1141" name="Constant_314700" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="1135240" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16916,7 +16916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1142" name="Convert_502864" type="Convert" version="opset1">
+		<layer id="1142" name="Convert_314701" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16935,8 +16935,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1143" name="Constant_502865" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="1163156" size="96" />
+		<layer id="1143" name="Constant_314702" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="1136392" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16996,8 +16996,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1146" name="Reshape_190018" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="1163252" size="96" />
+		<layer id="1146" name="Reshape_1857" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="1136488" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17033,25 +17033,25 @@
 			</output>
 		</layer>
 		<layer id="1148" name="narrow.1.1/node_Conv_577/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163348" size="4" />
+			<data element_type="f32" shape="" offset="1136584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1149" name="narrow.1.1/node_Conv_577/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163352" size="4" />
+			<data element_type="f32" shape="" offset="1136588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1150" name="narrow.1.1/node_Conv_577/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163348" size="4" />
+			<data element_type="f32" shape="" offset="1136584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1151" name="narrow.1.1/node_Conv_577/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163352" size="4" />
+			<data element_type="f32" shape="" offset="1136588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17102,25 +17102,25 @@
 			</output>
 		</layer>
 		<layer id="1154" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163356" size="4" />
+			<data element_type="f32" shape="" offset="1136592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1155" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163360" size="4" />
+			<data element_type="f32" shape="" offset="1136596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1156" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163356" size="4" />
+			<data element_type="f32" shape="" offset="1136592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1157" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163360" size="4" />
+			<data element_type="f32" shape="" offset="1136596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17174,25 +17174,25 @@
 			</output>
 		</layer>
 		<layer id="1160" name="/node_add_619/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163364" size="4" />
+			<data element_type="f32" shape="" offset="1136600" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1161" name="/node_add_619/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163368" size="4" />
+			<data element_type="f32" shape="" offset="1136604" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1162" name="/node_add_619/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163364" size="4" />
+			<data element_type="f32" shape="" offset="1136600" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1163" name="/node_add_619/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163368" size="4" />
+			<data element_type="f32" shape="" offset="1136604" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17245,7 +17245,7 @@
 			</output>
 		</layer>
 		<layer id="1167" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163368" size="4" />
+			<data element_type="f32" shape="" offset="1136608" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17257,7 +17257,7 @@
 			</output>
 		</layer>
 		<layer id="1169" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1163368" size="4" />
+			<data element_type="f32" shape="" offset="1136608" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17285,8 +17285,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1171" name="Constant_502867" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 3, 3" offset="1163372" size="5184" />
+		<layer id="1171" name="Constant_314704" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 3, 3" offset="1136612" size="5184" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -17296,7 +17296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1172" name="Convert_502868" type="Convert" version="opset1">
+		<layer id="1172" name="Convert_314705" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17315,8 +17315,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1173" name="Constant_502869" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="1168556" size="96" />
+		<layer id="1173" name="Constant_314706" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="1141796" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -17376,8 +17376,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1176" name="Reshape_190036" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="1168652" size="96" />
+		<layer id="1176" name="Reshape_1875" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="1141892" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17413,25 +17413,25 @@
 			</output>
 		</layer>
 		<layer id="1178" name="mix.1.1/node_Conv_579/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168748" size="4" />
+			<data element_type="f32" shape="" offset="1141988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1179" name="mix.1.1/node_Conv_579/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168752" size="4" />
+			<data element_type="f32" shape="" offset="1141992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1180" name="mix.1.1/node_Conv_579/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168748" size="4" />
+			<data element_type="f32" shape="" offset="1141988" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1181" name="mix.1.1/node_Conv_579/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168752" size="4" />
+			<data element_type="f32" shape="" offset="1141992" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17509,7 +17509,7 @@
 			</output>
 		</layer>
 		<layer id="1186" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168756" size="4" />
+			<data element_type="f32" shape="" offset="1141996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17521,7 +17521,7 @@
 			</output>
 		</layer>
 		<layer id="1188" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1168756" size="4" />
+			<data element_type="f32" shape="" offset="1141996" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17549,8 +17549,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1190" name="Constant_502871" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 24, 1, 1" offset="1168760" size="192" />
+		<layer id="1190" name="Constant_314708" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 24, 1, 1" offset="1142000" size="192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17560,7 +17560,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1191" name="Convert_502872" type="Convert" version="opset1">
+		<layer id="1191" name="Convert_314709" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17579,8 +17579,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1192" name="Constant_502873" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="1168952" size="32" />
+		<layer id="1192" name="Constant_314710" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="1142192" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17640,8 +17640,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1195" name="Reshape_190052" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="1168984" size="32" />
+		<layer id="1195" name="Reshape_1891" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="1142224" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17677,25 +17677,25 @@
 			</output>
 		</layer>
 		<layer id="1197" name="narrow.0.1/node_Conv_581/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169016" size="4" />
+			<data element_type="f32" shape="" offset="1142256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1198" name="narrow.0.1/node_Conv_581/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169020" size="4" />
+			<data element_type="f32" shape="" offset="1142260" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1199" name="narrow.0.1/node_Conv_581/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169016" size="4" />
+			<data element_type="f32" shape="" offset="1142256" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1200" name="narrow.0.1/node_Conv_581/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169020" size="4" />
+			<data element_type="f32" shape="" offset="1142260" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17746,25 +17746,25 @@
 			</output>
 		</layer>
 		<layer id="1203" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169024" size="4" />
+			<data element_type="f32" shape="" offset="1142264" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1204" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169028" size="4" />
+			<data element_type="f32" shape="" offset="1142268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1205" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169024" size="4" />
+			<data element_type="f32" shape="" offset="1142264" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1206" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169028" size="4" />
+			<data element_type="f32" shape="" offset="1142268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17818,25 +17818,25 @@
 			</output>
 		</layer>
 		<layer id="1209" name="/node_add_648/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169032" size="4" />
+			<data element_type="f32" shape="" offset="1142272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1210" name="/node_add_648/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169036" size="4" />
+			<data element_type="f32" shape="" offset="1142276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1211" name="/node_add_648/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169032" size="4" />
+			<data element_type="f32" shape="" offset="1142272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1212" name="/node_add_648/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169036" size="4" />
+			<data element_type="f32" shape="" offset="1142276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17889,7 +17889,7 @@
 			</output>
 		</layer>
 		<layer id="1216" name="/node_relu_15/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169036" size="4" />
+			<data element_type="f32" shape="" offset="1142276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17901,7 +17901,7 @@
 			</output>
 		</layer>
 		<layer id="1218" name="/node_relu_15/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169036" size="4" />
+			<data element_type="f32" shape="" offset="1142276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -17929,8 +17929,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1220" name="Constant_502875" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 8, 3, 3" offset="1169040" size="576" />
+		<layer id="1220" name="Constant_314712" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 8, 3, 3" offset="1142280" size="576" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17940,7 +17940,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1221" name="Convert_502876" type="Convert" version="opset1">
+		<layer id="1221" name="Convert_314713" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17959,8 +17959,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1222" name="Constant_502877" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="1169616" size="32" />
+		<layer id="1222" name="Constant_314714" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="1142856" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -18020,8 +18020,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1225" name="Reshape_190070" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="1169648" size="32" />
+		<layer id="1225" name="Reshape_1909" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="1142888" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18057,25 +18057,25 @@
 			</output>
 		</layer>
 		<layer id="1227" name="mix.0.1/node_Conv_583/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169680" size="4" />
+			<data element_type="f32" shape="" offset="1142920" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1228" name="mix.0.1/node_Conv_583/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169684" size="4" />
+			<data element_type="f32" shape="" offset="1142924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1229" name="mix.0.1/node_Conv_583/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169680" size="4" />
+			<data element_type="f32" shape="" offset="1142920" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="1230" name="mix.0.1/node_Conv_583/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="1169684" size="4" />
+			<data element_type="f32" shape="" offset="1142924" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -18147,7 +18147,7 @@
 			</output>
 		</layer>
 		<layer id="1234" name="output.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 3, 3" offset="1169688" size="288" />
+			<data element_type="f32" shape="1, 8, 3, 3" offset="1142928" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output.weight">
 					<dim>1</dim>
@@ -18182,8 +18182,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1236" name="Reshape_190086" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="1169976" size="4" />
+		<layer id="1236" name="Reshape_1925" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="1143216" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18219,12 +18219,12 @@
 			</output>
 		</layer>
 		<layer id="1238" name="val_391" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="1169980" size="8" />
+			<data element_type="i64" shape="" offset="1143220" size="8" />
 			<output>
 				<port id="0" precision="I64" names="val_391" />
 			</output>
 		</layer>
-		<layer id="1239" name="Constant_190105" type="Const" version="opset1">
+		<layer id="1239" name="Constant_1944" type="Const" version="opset1">
 			<data element_type="i64" shape="" offset="13408" size="8" />
 			<output>
 				<port id="0" precision="I64" />
@@ -18251,7 +18251,7 @@
 			</output>
 		</layer>
 		<layer id="1241" name="output_trust.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="3, 24, 1, 1" offset="1169988" size="288" />
+			<data element_type="f32" shape="3, 24, 1, 1" offset="1143228" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output_trust.weight">
 					<dim>3</dim>
@@ -18286,8 +18286,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1243" name="Reshape_190100" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 3, 1, 1" offset="1170276" size="12" />
+		<layer id="1243" name="Reshape_1939" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 3, 1, 1" offset="1143516" size="12" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18323,7 +18323,7 @@
 			</output>
 		</layer>
 		<layer id="1245" name="output_share.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="3, 1, 1, 1" offset="1170288" size="12" />
+			<data element_type="f32" shape="3, 1, 1, 1" offset="1143528" size="12" />
 			<output>
 				<port id="0" precision="FP32" names="output_share.weight">
 					<dim>3</dim>
