@@ -341,7 +341,7 @@ class ObjectGroup:
         if thing := self._settle(track, dispute, region):
             # Otherwise a refused candidate would come back as a thing. A small or thin one is exempt: no vote is
             # certain of it, and the flow misses its motion.
-            area = np.count_nonzero(dispute.masks[position])
+            area = int(np.count_nonzero(dispute.masks[position]))
             is_exempt = np.count_nonzero(find_core(thing.logits[position] > 0, area)) <= TRACKING.min_area * area
             if is_exempt or self.gather(thing).is_lively:
                 self.tracks.append(thing)
