@@ -31,7 +31,7 @@ from isomer.media import Frame, RenderOptions, open_frames
 from isomer.media.images.files import read_gray, read_image, write_image
 from isomer.media.images.resize import network_size
 from isomer.media.writing import rendering
-from isomer.media.writing.overlay import draw_overlay
+from isomer.media.writing.overlay import draw_rgb, tint_mask
 from isomer.model.fusion import SGST, ContextSharing
 from isomer.model.network import Isomer
 from isomer.options import EDGES, QualityPreset, VideoOptions
@@ -141,7 +141,7 @@ def draw_outputs(model: str) -> None:
     _save("output_palette.png", cv2.resize(objects, _SMALL, interpolation=cv2.INTER_NEAREST))
     thresholds = (0.1, 0.5, 0.9)
     masks_at = [np.where(_resized(probability) >= 255 * t, np.uint8(255), np.uint8(0)) for t in thresholds]
-    rendering = [draw_overlay(frames[_INDEX], mask) for mask in masks_at]
+    rendering = [draw_rgb(frames[_INDEX], tint_mask(mask)) for mask in masks_at]
     _grid("thresholds.jpg", [rendering], [f"--threshold {threshold}" for threshold in thresholds])
 
 

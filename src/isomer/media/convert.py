@@ -147,7 +147,7 @@ def convert_masks(
     for path in paths:
         if path.resolve() == Path(masks).resolve():
             raise InputError(f"{path}: is the input itself; choose another output")
-    frames = pair_with_video(opened_masks, opened_video, allow_gaps=True) if opened_video else iter(opened_masks)
+    frames = pair_with_video(opened_masks, opened_video) if opened_video else iter(opened_masks)
     frames = mark_bars(frames) if opened_video and bars else frames
     frames = warn_if_empty(frames, chosen.threshold, str(opened_masks.path))
     render_options = RenderOptions.from_options(chosen, source)

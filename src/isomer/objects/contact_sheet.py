@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from isomer.media import Frame
 from isomer.media.images.files import DAVIS_PALETTE
-from isomer.media.writing.overlay import draw_object_overlay
+from isomer.media.writing.overlay import draw_rgb, tint_objects
 from isomer.objects.tracked_object import TrackedObject
 from isomer.objects.video_objects import VideoObjects, upsample_labels
 
@@ -52,7 +52,7 @@ def _draw_thumbnail(frame: Frame, labels: NDArray[np.uint8], obj: TrackedObject)
     top, bottom = (int(np.clip(edge, 0, 1) * height) for edge in (y - margin, y + box_height + margin))
     frame_labels = upsample_labels(labels, np.ones((height, width), bool))
     object_labels = np.where(frame_labels == obj.id, frame_labels, 0).astype(np.uint8)
-    overlay = draw_object_overlay(frame.image, object_labels)
+    overlay = draw_rgb(frame.image, tint_objects(object_labels))
     cropped = overlay[top : max(bottom, top + 1), left : max(right, left + 1)]
     scale = min(_THUMBNAIL_WIDTH / cropped.shape[1], _THUMBNAIL_HEIGHT / cropped.shape[0])
     size = max(1, round(cropped.shape[1] * scale)), max(1, round(cropped.shape[0] * scale))

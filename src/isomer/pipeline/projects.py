@@ -211,7 +211,7 @@ def create_project_from_masks(
     with lock_project(Path(out)), Results(threshold=options.threshold) as results, Spool(np.uint8) as labels:
         with warnings.catch_warnings():
             warnings.filterwarnings("ignore", ".*the others are left out")  # gaps are refused below
-            paired = pair_with_video(open_masks(masks, source.fps, options.max_pixels), source, allow_gaps=True)
+            paired = pair_with_video(open_masks(masks, source.fps, options.max_pixels), source)
             for frame in mark_bars(paired) if options.bars else paired:
                 values = probability_to_uint8(frame.probability)
                 results.append(FrameTime(frame.index, frame.time), values, picture=frame.picture)

@@ -448,11 +448,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     },
     "isomer.media.writing.image_folders": {"open_exr_folder": "isomer.media.writing.image_folders:EXRFolderWriter"},
     "isomer.media.writing.layers": {"Cutout": "isomer.media.writing.layers:AlphaLayer"},
-    "isomer.media.writing.overlay": {
-        "TINT": "isomer.media.writing.overlay:_TINT",
-        "overlay": "isomer.media.writing.overlay:draw_overlay",
-        "overlay_objects": "isomer.media.writing.overlay:draw_object_overlay",
-    },
+    "isomer.media.writing.overlay": {"TINT": "isomer.media.writing.overlay:_TINT"},
     "isomer.media.writing.rendering": {
         "DEFAULT_LOOK": "isomer.media.writing.rendering:DEFAULT_RENDER_OPTIONS",
         "Look": "isomer.media.writing.rendering:RenderOptions",

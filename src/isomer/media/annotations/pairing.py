@@ -24,7 +24,7 @@ _SAME_SHAPE = 0.02  # relative difference of two aspect ratios that rounding of 
 
 def trim_to_masks(masks: MaskSource, video: FrameSource) -> FrameSource:
     """Return the excerpt of a video from its first to its last frame with a mask, with the audio of that time."""
-    positions = _match_names(masks.names, video) if masks.names and len(masks.names) != video.count else None
+    positions = _match_names(masks.names, video)
     return _trim(video, positions) if positions else video
 
 
@@ -36,18 +36,17 @@ def _trim(video: FrameSource, positions: Mapping[int, object]) -> FrameSource:
     return SampledFrames(video, start=indices[0], end=indices[-1] + step - 1)
 
 
-def pair_with_video(masks: MaskSource, video: FrameSource, *, allow_gaps: bool = False) -> Iterator[SegmentedFrame]:
+def pair_with_video(masks: MaskSource, video: FrameSource) -> Iterator[SegmentedFrame]:
     """Yield the frames of a video with their masks, which are scaled to its size, with a warning.
 
-    With `allow_gaps`, the names of the masks tell which frames they belong to. A frame may have several masks. Those
-    without are left out, with a warning, and the frame before lasts longer.
+    Unless there are as many masks as frames, their names tell which frames they belong to. A frame may then have
+    several masks. Those without are left out, with a warning, and the frame before lasts longer.
 
     Raises:
         InputError: The aspect ratios differ, or the masks cannot be assigned to frames.
     """
     _check_size(masks, video)
-    has_gaps = allow_gaps and masks.names is not None and len(masks.names) != video.count
-    if has_gaps and (positions := _match_names(masks.names or (), video)):
+    if positions := _match_names(masks.names, video):
         yield from _pair_some(masks, video, positions)
         return
     try:
@@ -122,12 +121,14 @@ def _combine(frame: Frame, mask: SegmentedFrame, size: tuple[int, int]) -> Segme
     )
 
 
-def _match_names(names: Sequence[str], video: FrameSource) -> dict[int, list[str]] | None:
-    """Return the names of the masks of each frame that has some, by the index of the frame; None if names do not tell.
+def _match_names(names: Sequence[str] | None, video: FrameSource) -> dict[int, list[str]] | None:
+    """Return the names of each frame's masks by its index; None if masks can only be paired with frames in order.
 
     Raises:
         InputError: The names contain several possible frame numbers.
     """
+    if not names or len(names) == video.count:
+        return None
     files = {Path(f"{name}.png"): name for name in names}
     # The frames of a video have no names; ffmpeg counts images from 1.
     counted = ([f"{index + first:05d}" for index in range(video.count or 0)] for first in (0, 1))

@@ -12,7 +12,6 @@ from av import Packet, VideoCodecContext, VideoFrame
 from av.container import InputContainer
 from numpy.typing import NDArray
 
-from isomer.media.detection import detect_image, may_be_targa
 from isomer.media.images.color import RGBConverter, encode_srgb
 from isomer.media.reading.demux import decoder_options, describe
 from isomer.media.reading.geometry import Cropping, FrameGeometry
@@ -22,15 +21,11 @@ FFMPEG_FORMATS = frozenset({"dpx", "exr", "heif", "jpeg2000"})
 _TILE_GRID = re.compile(r"^  Stream group .*Tile Grid: .*?, (\d+)x(\d+).*((?:\n {4,}.*)*)", re.MULTILINE)
 
 
-def decode_with_ffmpeg(data: bytes, max_pixels: int) -> NDArray[Any] | None:
-    """Return gray [H, W], BGR or BGRA, uint8 or uint16, as OpenCV does; None for damaged, large or other images."""
-    kind = detect_image(data[:64])
-    codec = "targa" if kind is None and may_be_targa(data) else kind
-    return decode_with_codec(data, codec, max_pixels) if codec in (*FFMPEG_FORMATS, "targa") else None
+def decode_with_ffmpeg(data: bytes, codec: str, max_pixels: int) -> NDArray[Any] | None:
+    """Return gray [H, W], BGR or BGRA, uint8 or uint16, as OpenCV does; None for damaged or large images.
 
-
-def decode_with_codec(data: bytes, codec: str, max_pixels: int) -> NDArray[Any] | None:
-    """Decode an image as `decode_with_ffmpeg` does, given the name of a decoder of FFmpeg, or `heif`."""
+    `codec` is the name of a decoder of FFmpeg, or `heif`.
+    """
     try:
         if codec == "heif":
             return _decode_heif(data, max_pixels)

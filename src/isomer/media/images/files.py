@@ -20,13 +20,7 @@ from isomer.errors import InputError
 from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_targa
 from isomer.media.images import png, tiff
 from isomer.media.images.color import SRGB, ColorSpace, Image16
-from isomer.media.images.ffmpeg import (
-    FFMPEG_FORMATS,
-    decode_highlights,
-    decode_with_codec,
-    decode_with_ffmpeg,
-    has_alpha_image,
-)
+from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
 from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
 from isomer.system.files import atomic_path, report_write_errors
@@ -83,7 +77,7 @@ def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_P
     if header and header.color_type == png.GRAY:
         stored = _add_transparent_level(stored, data)
     elif stored.shape[2:] != (4,) and (codec := _find_alpha_codec(data)):
-        stored = stored if (with_alpha := decode_with_codec(data, codec, max_pixels)) is None else with_alpha
+        stored = stored if (with_alpha := decode_with_ffmpeg(data, codec, max_pixels)) is None else with_alpha
     stored = turn_upright(stored, data)
     if stored.shape != (*shape[:2], 4) or stored.dtype.kind != "u":
         return None
@@ -227,15 +221,16 @@ def _decode(data: bytes, mode: int, path: str | Path, max_pixels: int) -> NDArra
     levels = None if mode == cv2.IMREAD_COLOR else png.decode_gray(data)
     if levels is not None:
         return levels
-    is_for_ffmpeg = detect_image(data[:64]) in FFMPEG_FORMATS
+    kind = detect_image(data[:64])
     try:
         # OpenCV raises an error for an empty buffer and for too many pixels, and returns None for other invalid data.
-        image = cv2.imdecode(np.frombuffer(data, np.uint8), mode) if data and not is_for_ffmpeg else None
+        image = cv2.imdecode(np.frombuffer(data, np.uint8), mode) if data and kind not in FFMPEG_FORMATS else None
     except cv2.error as error:
         raise InputError(f"{path}: an image of more pixels than OpenCV takes; make it smaller") from error
     if image is not None:
         return image
-    image = decode_with_ffmpeg(data, max_pixels)
+    if kind in FFMPEG_FORMATS or (kind is None and may_be_targa(data)):
+        image = decode_with_ffmpeg(data, kind or "targa", max_pixels)
     if image is None:
         raise InputError(f"{path}: not an image that can be read; replace or remove it")
     return image if mode == cv2.IMREAD_UNCHANGED else _reduce(image, mode)

@@ -70,17 +70,12 @@ class AudioSource:
             if not packet.duration:  # in a pipe, FFmpeg knows it only after some packets, which a short video may lack
                 packet.duration = round(sum(frame.samples / frame.sample_rate for frame in frames or ()) / tick)
             expected = packet.pts + (packet.duration or 0)
-            if frames is None:
-                self._warn_damage()
-            else:
+            if frames is not None:
                 yield packet, frames
+            elif not self._has_warned:
+                self._has_warned = True
+                warnings.warn(f"{self._path.name}: some of its audio cannot be decoded and is left out", stacklevel=2)
         yield None, _decode(stream, None) or []
-
-    def _warn_damage(self) -> None:
-        """Warn once that some of the audio cannot be decoded."""
-        if not self._has_warned:
-            self._has_warned = True
-            warnings.warn(f"{self._path.name}: some of its audio cannot be decoded and is left out", stacklevel=2)
 
 
 def find_audio(path: Path, start: float, max_pixels: int) -> AudioSource | None:

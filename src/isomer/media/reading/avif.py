@@ -15,7 +15,6 @@ from av.container import InputContainer
 from isomer.errors import InputError
 from isomer.media.frame import Frame
 from isomer.media.images.color import RGBConverter
-from isomer.media.images.files import MAX_PIXELS
 from isomer.media.reading.demux import open_container, warn_unused_fps
 from isomer.media.reading.truncation import mean_rate
 
@@ -27,7 +26,7 @@ class AVIFSource:
         InputError: It has no video, or its frames have more than `max_pixels`; during iteration also: it is damaged.
     """
 
-    def __init__(self, path: Path, max_pixels: int = MAX_PIXELS, *, fps: Fraction | None = None) -> None:
+    def __init__(self, path: Path, max_pixels: int, *, fps: Fraction | None) -> None:
         self.path, self._max_pixels = path, max_pixels
         with open_container(path, max_pixels) as container:
             if not (streams := _list_animations(container)):

@@ -90,7 +90,9 @@ def select_video_stream(container: InputContainer, path: Path) -> VideoStream:
         raise InputError(f"{path}: has no video stream; give a video file")
     decodable = [s for s in videos if s.codec_context is not None]
     if not decodable:
-        raise InputError(f"{path}: {_why_undecodable(container)}")
+        codec = next(iter(re.findall(r"Video: (\w+(?: \([^)]*\))*)", describe(container))), "none")
+        problem = f"its codec, {codec}, cannot be decoded; convert the video to another first, such as H.264"
+        raise InputError(f"{path}: {ENCRYPTED if 'encv' in codec else problem}")
     return select_stream(decodable, container.streams.best("video"))
 
 
@@ -125,10 +127,3 @@ def describe(container: InputContainer) -> str:
         return str(cast(Any, container).dumps_format())  # missing in PyAV's stubs before version 19
     finally:
         av.logging.set_level(level)
-
-
-def _why_undecodable(container: InputContainer) -> str:
-    codec = next(iter(re.findall(r"Video: (\w+(?: \([^)]*\))*)", describe(container))), "none")
-    if "encv" in codec:
-        return ENCRYPTED
-    return f"its codec, {codec}, cannot be decoded; convert the video to another first, such as H.264"

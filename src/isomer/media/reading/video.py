@@ -76,15 +76,9 @@ class VideoSource:
     """
 
     def __init__(
-        self,
-        path: str | Path,
-        max_pixels: int = MAX_PIXELS,
-        *,
-        fps: Fraction | None = None,
-        audio: bool = False,
-        deep: bool = False,
+        self, path: Path, max_pixels: int, *, fps: Fraction | None, audio: bool = False, deep: bool = False
     ) -> None:
-        self.path = Path(path)
+        self.path = path
         self._max_pixels = max_pixels
         self._audio = audio
         # Threads that decode several frames at once take longer for the first one.

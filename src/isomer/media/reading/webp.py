@@ -13,7 +13,7 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.media.frame import Frame
-from isomer.media.images.files import MAX_PIXELS, decode_unchanged, image_size
+from isomer.media.images.files import decode_unchanged, image_size
 from isomer.media.reading.demux import warn_unused_fps
 from isomer.media.reading.pipe import find_pipe
 
@@ -39,7 +39,7 @@ class WebPSource:
             damaged.
     """
 
-    def __init__(self, path: Path, max_pixels: int = MAX_PIXELS, *, fps: Fraction | None = None) -> None:
+    def __init__(self, path: Path, max_pixels: int, *, fps: Fraction | None) -> None:
         self.path = path
         self._file = pipe.wait() if (pipe := find_pipe(path)) else path
         try:

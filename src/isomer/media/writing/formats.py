@@ -34,7 +34,7 @@ from isomer.media.writing.image_folders import (
     open_tiff_folder,
 )
 from isomer.media.writing.messenger import MessengerWriter
-from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_terminal
+from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_standard_output
 from isomer.media.writing.rendering import (
     DEFAULT_RENDER_OPTIONS,
     Renderer,
@@ -309,7 +309,7 @@ def find_existing(paths: Iterable[Path]) -> tuple[Path, ...]:
 def _check_pipe(pipe: Path, formats: Sequence[OutputFormat]) -> None:
     if len(formats) > 1:
         raise InputError(f"{pipe}: a pipe takes one format; name a folder for several")
-    if is_terminal(pipe) and not formats[0].suffix.endswith((".json", ".xml")):
+    if is_standard_output(pipe) and os.isatty(1) and not formats[0].suffix.endswith((".json", ".xml")):
         raise InputError(f"{pipe}: standard output is a terminal; pipe it into a program, or name a file")
 
 

@@ -36,16 +36,6 @@ class Tint(NamedTuple):
         return 255 + _OUTLINE_WEIGHT * (self.color - 255)
 
 
-def draw_overlay(image: NDArray[np.uint8], mask: NDArray[np.uint8]) -> NDArray[np.uint8]:
-    """Tint and outline the object of an RGB image and dim the rest; the mask is uint8 [H, W], 0 or 255."""
-    return draw_rgb(image, tint_mask(mask))
-
-
-def draw_object_overlay(image: NDArray[np.uint8], labels: LabelMap) -> NDArray[np.uint8]:
-    """Tint and outline each object of an RGB image in its color of the DAVIS palette and dim the rest."""
-    return draw_rgb(image, tint_objects(labels))
-
-
 def tint_mask(mask: NDArray[np.uint8], color: Iterable[int] = _TINT) -> Iterator[Tint]:
     """Yield the tint of a mask, uint8 [H, W], unless it is empty."""
     left, top, width, height = cv2.boundingRect(mask)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import errno
-import os
 import shutil
 import stat
 import sys
@@ -29,11 +28,6 @@ def is_output_pipe(path: str | Path) -> bool:
         return is_standard_output(path) or stat.S_IFMT(Path(path).stat().st_mode) in (stat.S_IFIFO, stat.S_IFCHR)
     except (OSError, ValueError):
         return False
-
-
-def is_terminal(path: Path) -> bool:
-    """Return whether a path names standard output, and that is a terminal."""
-    return is_standard_output(path) and os.isatty(1)
 
 
 @contextmanager
