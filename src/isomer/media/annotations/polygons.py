@@ -24,8 +24,7 @@ def mask_to_polygons(mask: NDArray[np.uint8], tolerance: float = 1.0) -> list[Po
         x, y, width, height = stats[region, : cv2.CC_STAT_AREA]
         loops = _trace_edges(regions[y : y + height, x : x + width] == region)
         loops.sort(key=partial(cv2.contourArea, oriented=True), reverse=True)  # the outline has a positive area
-        outline, *holes = (_simplify(loop, tolerance) for loop in loops)
-        polygons.append(np.add(join_polygons([outline, *holes]), (x, y)))
+        polygons.append(np.add(join_polygons([_simplify(loop, tolerance) for loop in loops]), (x, y)))
     return polygons
 
 
@@ -57,14 +56,13 @@ def _fill(polygon: Polygon, size: Sequence[int]) -> NDArray[np.uint8]:
 
 def _trace_edges(inside: NDArray[np.bool_]) -> list[NDArray[np.int32]]:
     """Return the borders of a mask as loops of corners [N, 2], clockwise; those of holes are counterclockwise."""
-    padded = np.pad(inside, 1)
-    width = padded.shape[1]
-    center = padded[1:, 1:]
-    above, left = padded[:-1, 1:], padded[1:, :-1]
+    center = np.pad(inside, (0, 1))  # one cell per corner of a pixel; it holds the pixel below and to the right of it
+    above, left = np.roll(center, 1, axis=0), np.roll(center, 1, axis=1)
+    width = center.shape[1]
     # An edge has the number 4 x its first corner + its direction: right, down, left or up, with the mask to its right.
     step = (1, width, -1, -width)
-    top, bottom = (np.flatnonzero(_corners(edge)) for edge in (center & ~above, above & ~center))
-    leading, trailing = (np.flatnonzero(_corners(edge)) for edge in (center & ~left, left & ~center))
+    top, bottom = np.flatnonzero(center & ~above), np.flatnonzero(above & ~center)
+    leading, trailing = np.flatnonzero(center & ~left), np.flatnonzero(left & ~center)
     starts = [4 * top, 4 * trailing + 1, 4 * (bottom + 1) + 2, 4 * (leading + width) + 3]
     edges = dict.fromkeys(np.concatenate(starts).tolist(), False)
     loops = []
@@ -85,11 +83,6 @@ def _trace_edges(inside: NDArray[np.bool_]) -> list[NDArray[np.int32]]:
                 corners.pop(0)
             loops.append(np.stack(np.divmod(np.array(corners, np.int32), width)[::-1], axis=1))
     return loops
-
-
-def _corners(edge: NDArray[np.bool_]) -> NDArray[np.bool_]:
-    """Return the edges on a grid of the padded size, at [y, x] those of corner (y, x) of the mask."""
-    return np.pad(edge, ((0, 1), (0, 1)))
 
 
 def _simplify(loop: NDArray[np.int32], tolerance: float) -> Polygon:

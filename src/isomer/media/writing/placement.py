@@ -121,14 +121,7 @@ def move_frame(frame: Frame, alpha: NDArray[np.uint8], box: PixelBox, size: Size
         loaded = frame.load_image16()
         return Image16(paste(loaded[0], box, size, is_photo=True), loaded[1])
 
-    moved = paste(alpha, box, size)
-    return SegmentedFrame(
-        frame.index,
-        paste(frame.image, box, size, is_photo=True),
-        frame.time,
-        frame.name,
-        frame.duration,
-        load_image16 if frame.load_image16 else None,
-        probability=SoftAlpha(moved),  # type: ignore[arg-type]
-        alpha=SoftAlpha(moved),  # type: ignore[arg-type]
-    )
+    image, moved_alpha = paste(frame.image, box, size, is_photo=True), paste(alpha, box, size)
+    load = load_image16 if frame.load_image16 else None
+    moved = Frame(frame.index, image, frame.time, frame.name, frame.duration, load)
+    return SegmentedFrame.from_frame(moved, SoftAlpha(moved_alpha), alpha=SoftAlpha(moved_alpha))  # type: ignore[arg-type]
