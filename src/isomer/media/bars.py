@@ -151,7 +151,7 @@ def _measure_fractions(flags: Mask) -> _Fractions:
 class _Side:
     """One side of an image, as samples that run from there across it, [_SAMPLES, length].
 
-    Its measures are fractions, [length], by the width that a bar would have.
+    Each measure is an array [length] with a fraction of the samples for every width that a bar could have.
     """
 
     def __init__(self, samples: _Gray) -> None:
@@ -191,7 +191,7 @@ class _Side:
         return _measure_fractions(cv2.absdiff(cv2.addWeighted(first, 0.5, last, 0.5, 0), middle) > _MIN_STEP)
 
     def rate(self, is_black: bool) -> _Fractions:
-        """Return how well each width fits a black or a blurred bar: 0 if it cannot be one, else more with a seam."""
+        """Return how well each width fits a black or a blurred bar: 0 if it cannot be one; a seam raises the rate."""
         if (line := self.not_black if is_black else self.not_blurred) is None:
             return np.zeros(self.length, np.float32)
         area = line.cumsum() / np.arange(1, self.length + 1, dtype=np.float32)

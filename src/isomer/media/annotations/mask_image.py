@@ -53,7 +53,7 @@ def decode_mask(data: bytes, path: str | Path, max_pixels: int = MAX_PIXELS) -> 
 
 
 def alpha_is_mask(alphas: Iterable[NDArray[Any] | None]) -> bool:
-    """Tell whether the alpha channel of a sequence is its mask, which it is unless it is constant."""
+    """Tell whether the alpha channel of a sequence varies, in which case it is the mask."""
     values: set[int] = set()
     for alpha in alphas:
         if alpha is not None:

@@ -43,10 +43,7 @@ _log = logging.getLogger(__name__)
 class NetworkStream:
     """A `FrameSource` that is read once, and opened again if it drops; then its times begin at 0 again.
 
-    Args:
-        url: Its address.
-        max_pixels: Largest number of pixels of a frame.
-        stopped: Ends the attempts to reconnect.
+    Setting the event `stopped` ends the attempts to reconnect.
 
     Attributes:
         timing: How its frames relate to the clock.

@@ -73,7 +73,7 @@ class Background:
         return None
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
-        """Return the same for an image in planes, as planes; the background is not transparent."""
+        """Return the background of a frame in YUV planes, like `render`; it must not be transparent."""
         background = self.render(YUVImage(image, Coding()).compute(), time, alpha)
         assert background is not None
         return to_planes(np.asarray(background, np.uint8))
@@ -289,13 +289,7 @@ def _premultiply(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> N
 
 
 def open_background(background: str | Path, fit: str, canvas: Canvas = Canvas()) -> Background:
-    """Open a background; see `isomer.options.VideoOptions`.
-
-    Args:
-        background: Name of a built-in background, or path of an image, a video or a folder of images.
-        fit: How images are fitted to the frame; see `fit_image`.
-        canvas: The video in front of it.
-    """
+    """Open a built-in background by its name, or an image, a video or a folder of images; see `fit_image` for `fit`."""
     if re.fullmatch(BUILT_IN_BACKGROUNDS, str(background)):
         return _parse_built_in(str(background))
     path = local_path(background)

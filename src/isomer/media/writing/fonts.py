@@ -29,27 +29,16 @@ _MAX_FACES = 256  # of a collection; a damaged one may state billions
 
 
 class FontFace(NamedTuple):
-    """One style of a font.
-
-    Attributes:
-        path: Its file.
-        number: Its position in a collection.
-        axes: Values of the axes of a variable font; empty for its default.
-        family: Such as `Noto Sans`.
-        style: Such as `Bold Italic`.
-        weight: 400 is regular, 700 is bold.
-        is_plain: Whether it is upright and of normal width.
-        has_color: Whether it has glyphs in color, as a font of emoji does.
-    """
+    """One style of a font."""
 
     path: Path
-    number: int
-    axes: tuple[float, ...]
-    family: str
-    style: str
-    weight: float
-    is_plain: bool
-    has_color: bool
+    number: int  # its position in a collection
+    axes: tuple[float, ...]  # values of the axes of a variable font; empty for its default
+    family: str  # such as `Noto Sans`
+    style: str  # such as `Bold Italic`
+    weight: float  # 400 is regular, 700 is bold
+    is_plain: bool  # whether it is upright and of normal width
+    has_color: bool  # whether it has glyphs in color, as a font of emoji does
 
     @property
     def name(self) -> str:

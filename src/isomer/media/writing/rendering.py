@@ -276,7 +276,7 @@ def render_cutout(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
 
 
 def render_cutout16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
-    """Return the same with all bits of the source, in its color space."""
+    """Return the cutout with all bits of the source, in its color space."""
     return _render_layers(frame, options, _read_rgb16, is_composite=False)[0]
 
 
@@ -314,7 +314,7 @@ def render_composite(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
 
 
 def render_composite16(frame: SegmentedFrame, options: RenderOptions) -> Pixels:
-    """Return the same with all bits of the source, in its color space."""
+    """Return the composite with all bits of the source, in its color space."""
     return _render_layers(frame, options, _read_rgb16, is_composite=True)[0]
 
 
@@ -362,7 +362,7 @@ def _draw_overlay(frame: SegmentedFrame, options: RenderOptions, image: Planes) 
 
 
 def render_planes(render: Renderer, frame: SegmentedFrame, options: RenderOptions) -> Planes | Pixels:
-    """Return the image of a renderer, but as planes if the frame has some: then it is never converted to RGB."""
+    """Render a frame in its YUV planes where that is possible, which saves the conversion to RGB; else as usual."""
     is_plain = frame.input_alpha is None and options.placement is None and (not frame.picture or is_even(frame.picture))
     if isinstance(frame.decoded, YUVImage) and is_plain:
         if render is render_overlay:

@@ -41,17 +41,11 @@ _MAX_FAINT = 0.2  # fraction of a title up to which it stays white in any case
 
 
 class Layout(NamedTuple):
-    """A title in a frame.
+    """A title in a frame."""
 
-    Attributes:
-        size: Font size as a fraction of the frame's height; a text that does not fit at it is drawn smaller.
-        box: Where its image lies in the frame.
-        image: RGBA, uint8 [h, w, 4], whose colors are multiplied by its alpha.
-    """
-
-    size: float
-    box: PixelBox
-    image: NDArray[np.uint8]
+    size: float  # font size as a fraction of the frame's height; a text that does not fit at it is drawn smaller
+    box: PixelBox  # where its image lies in the frame
+    image: NDArray[np.uint8]  # RGBA [h, w, 4], whose colors are multiplied by its alpha
 
 
 class Title:

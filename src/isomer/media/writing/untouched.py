@@ -26,11 +26,7 @@ def draw_in_picture(
 ) -> Layer:
     """Draw inside the bars of a frame, then put its bars and boxes back; see `restore_parts`.
 
-    Args:
-        draw: Returns the image of a frame without bars, given the boxes in that frame.
-        frame: The frame.
-        threshold: Minimum probability of the object.
-        boxes: Parts of the frame that stay as they are.
+    `draw` gets the frame without its bars, and the boxes counted from the corner of that frame.
     """
     if frame.load_image16 and (boxes or frame.picture):
         frame = frame.replace(load_image16=cache(frame.load_image16))
