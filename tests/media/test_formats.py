@@ -286,6 +286,17 @@ def matches_object(mask: NDArray[np.bool_], labels: NDArray[np.uint8], object_id
     return not ((mask != (labels == object_id)) & ~outline).any()
 
 
+def test_cvat_holds_names_with_the_special_characters_of_xml(tmp_path: Path) -> None:
+    source = open_frames(encode(tmp_path / "clip.mkv", moving_images(2, WIDTH, HEIGHT), codec="ffv1", options={}))
+    name = 'salt & "pepper" <2>'
+    with open_output(OUTPUT_FORMATS["cvat"], tmp_path / "a.xml", source) as writer:
+        for frame in source:
+            writer.write(SegmentedFrame.from_frame(frame, (scene(0) != 0).astype(np.float32)).replace(names={1: name}))
+    root = ElementTree.parse(writer.path).getroot()
+    assert root.findtext("meta/task/labels/label/name") == name
+    assert [track.get("label") for track in root.iter("track")] == [name]
+
+
 def test_cvat_has_one_track_per_object_that_ends_when_it_leaves(tmp_path: Path) -> None:
     root = ElementTree.parse(write_scene(tmp_path, "cvat")).getroot()
     assert root.findtext("meta/task/name") == "clip.mkv"

@@ -181,10 +181,10 @@ class CVATWriter(AnnotationWriter):
         yield f"<name>{name}</name>\n<size>{self._frame_count}</size>\n"
         yield f"<mode>interpolation</mode>\n{self._frame_range()}"
         label = "<label><name>{}</name><type>polygon</type><attributes></attributes></label>"
-        yield f"<labels>{''.join(map(label.format, self._list_labels()))}</labels>\n"
+        yield f"<labels>{''.join(label.format(html.escape(text)) for text in self._list_labels())}</labels>\n"
         yield f"<original_size><width>{width}</width><height>{height}</height></original_size>\n</task>\n</meta>\n"
         for object_id in sorted(self._object_ids):
-            yield f'<track id="{object_id}" label="{self._label(object_id)}" source="file">\n'
+            yield f'<track id="{object_id}" label="{html.escape(self._label(object_id))}" source="file">\n'
             before = None
             for record in self._read_records():
                 entries = record["objects"].get(str(object_id))
