@@ -39,9 +39,14 @@ def fetch_weights(file: HubFile, folder_variable: str | None = FOLDER_VARIABLE) 
             problem = "damaged or another file" if path.is_file() else "no such file"
             raise InputError(f"{path}: {problem}; save {file.url} there, or unset {folder_variable}")
         return path, content
+    for path in _list_cached_paths(file):
+        if (content := _read_checked(path, file)) is not None:
+            return path, content
+    from isomer.runtime.hub_client import DownloadError  # few runs need HTTP and TLS
+
     try:
-        return _fetch_cached(file)
-    except _FetchError as error:
+        return _download(file)
+    except DownloadError as error:
         use = f"in a folder and set {folder_variable} to that folder" if folder_variable else "and give its path"
         raise InputError(f"{file.repository}: cannot be downloaded {error}, or save {file.url} {use}") from None
 
@@ -50,25 +55,6 @@ def is_fetched(file: HubFile) -> bool:
     """Whether `fetch_weights` finds a file without a download."""
     folder = os.environ.get(FOLDER_VARIABLE)
     return any(path.is_file() for path in ([Path(folder, file.name)] if folder else _list_cached_paths(file)))
-
-
-class _FetchError(Exception):
-    def __init__(self, problem: str, remedy: str) -> None:
-        super().__init__(f"({problem}); {remedy}")
-
-
-def _fetch_cached(file: HubFile) -> tuple[Path, bytes]:
-    paths = _list_cached_paths(file)
-    for path in paths:
-        if (content := _read_checked(path, file)) is not None:
-            return path, content
-    if is_enabled("HF_HUB_OFFLINE"):
-        raise _FetchError("HF_HUB_OFFLINE is set", "unset it")
-    for path in paths:
-        if create_writable(path.parent):
-            with report_write_errors(path), _wait_for_lock(path):
-                return path, _read_checked(path, file) or _download(file, path)
-    raise _FetchError("no writable cache folder", "set XDG_CACHE_HOME to one")
 
 
 def _list_cached_paths(file: HubFile) -> list[Path]:
@@ -104,19 +90,24 @@ def _wait_for_lock(path: Path) -> Iterator[None]:
         time.sleep(_LOCK_PAUSE)
 
 
-def _download(file: HubFile, path: Path) -> bytes:
-    """Download a file to a path and return its content; after an error, the next call goes on with the rest."""
-    from isomer.runtime.hub_client import DownloadError, download_rest  # few runs need HTTP and TLS
+def _download(file: HubFile) -> tuple[Path, bytes]:
+    """Download a file to the first writable cache; after an error, the next call goes on with the rest."""
+    from isomer.runtime.hub_client import DownloadError, download_rest
 
-    _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / 1e6))
-    part = path.with_name(f".{path.name}.part")
-    for _ in range(2):  # the part of an earlier run may be damaged
-        try:
+    if is_enabled("HF_HUB_OFFLINE"):
+        raise DownloadError("HF_HUB_OFFLINE is set", "unset it")
+    path = next((path for path in _list_cached_paths(file) if create_writable(path.parent)), None)
+    if path is None:
+        raise DownloadError("no writable cache folder", "set XDG_CACHE_HOME to one")
+    with report_write_errors(path), _wait_for_lock(path):
+        if content := _read_checked(path, file):  # another process has downloaded it meanwhile
+            return path, content
+        _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / 1e6))
+        part = path.with_name(f".{path.name}.part")
+        for _ in range(2):  # the part of an earlier run may be damaged
             download_rest(file, part)
-        except DownloadError as error:
-            raise _FetchError(error.problem, error.remedy) from None
-        if (content := _read_checked(part, file)) is not None:
-            retry_while_open(lambda: part.replace(path))
-            return content
-        retry_while_open(part.unlink)
-    raise _FetchError("it arrived damaged", "try again")
+            if (content := _read_checked(part, file)) is not None:
+                retry_while_open(lambda: part.replace(path))
+                return path, content
+            retry_while_open(part.unlink)
+        raise DownloadError("it arrived damaged")

@@ -37,17 +37,15 @@ _log = logging.getLogger(__name__)
 
 
 class DownloadError(Exception):
-    """A request has failed.
+    """A download has failed; the text says why, and what the user can do.
 
     Attributes:
-        problem: What is wrong.
-        remedy: What the user can do.
         pause: Seconds to wait at least before the next attempt; None if that would fail too.
     """
 
     def __init__(self, problem: str, remedy: str = "try again", pause: float | None = 0) -> None:
-        super().__init__(problem, remedy, pause)
-        self.problem, self.remedy, self.pause = problem, remedy, pause
+        super().__init__(f"({problem}); {remedy}")
+        self.pause = pause
 
 
 def download_rest(file: HubFile, part: Path) -> None:
