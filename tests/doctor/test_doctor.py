@@ -98,7 +98,7 @@ def test_json_report_has_details(capsys: Capture, shared_cache: Path) -> None:
     assert {f"{name}.onnx" for name in tested} == {file.name for file in BUNDLED_WEIGHTS.glob("*.onnx")} - {"detr.onnx"}
     assert {result["way"].split()[0] for result in tested.values()} == {"OpenVINO"}  # no fallback hides a fault
     assert findings["cache"]["details"]["folder"] == str(shared_cache)
-    assert findings["limits"]["details"]["open_files"] == machine.open_file_limit()
+    assert findings["limits"]["details"]["open_files"] == machine.resource_limit("RLIMIT_NOFILE")
 
 
 def test_the_size_of_the_cache_is_that_of_all_its_files(tmp_path: Path, monkeypatch: Patch) -> None:
@@ -319,7 +319,7 @@ def test_unusable_gpu_is_reported_with_the_reason(
 
 @pytest.mark.skipif(sys.platform != "linux", reason="sets Linux's limits")
 def test_limits_match_ulimit() -> None:
-    limits = "machine.open_file_limit(), machine.file_size_limit(), machine.memory_limit()"
+    limits = 'machine.resource_limit("RLIMIT_NOFILE"), machine.resource_limit("RLIMIT_FSIZE"), machine.memory_limit()'
     code = f"from isomer.runtime import machine; print({limits})"
     shell = f"ulimit -n 123; ulimit -f 2048; ulimit -v 4000000; exec {sys.executable} -c '{code}'"
     process = subprocess.run(["bash", "-c", shell], capture_output=True, text=True, check=True)

@@ -10,7 +10,7 @@ from isomer.doctor.result import CheckState
 from isomer.errors import InputError
 from isomer.runtime import Runtime, create_backend, network, openvino, self_test, ways
 from isomer.runtime.network import load_network
-from isomer.runtime.probes import compare_samples, create_probe, read_answer, take_samples
+from isomer.runtime.probes import PROBES, compare_samples, read_answer, take_samples
 from isomer.runtime.ways import BundledGraph, Way, list_graphs, list_ways
 
 GRAPH = BundledGraph("dinov2")
@@ -152,7 +152,7 @@ def test_a_main_network_of_the_package_is_tested_too(monkeypatch, tmp_path, capl
 @pytest.mark.parametrize("graph", list_graphs(), ids=str)
 def test_every_graph_has_an_answer_that_a_constant_or_a_shuffle_misses(graph):
     answer = read_answer(str(graph))
-    assert create_probe(str(graph))
+    assert PROBES[str(graph)]()
     for wrong in [np.full_like(values, np.median(values)) for values in answer], [values[::-1] for values in answer]:
         assert compare_samples(str(graph), wrong) > max(self_test.TOLERANCES[name] for name in _list_precisions(graph))
 
@@ -163,7 +163,7 @@ def _list_precisions(graph):
 
 def test_the_probe_of_the_decoder_shows_lost_kinds_of_points():
     """On Arm the embedding of the kinds was 0, as if all points were of one kind."""
-    run, probe = load_network("sam2", Runtime(device="cpu"), "decoder"), create_probe("sam2_decoder")
+    run, probe = load_network("sam2", Runtime(device="cpu"), "decoder"), PROBES["sam2_decoder"]()
     probe["points"][:, 2] = 1
     assert compare_samples("sam2_decoder", take_samples(run(probe))) > self_test.TOLERANCES["float32"]
 
@@ -171,7 +171,7 @@ def test_the_probe_of_the_decoder_shows_lost_kinds_of_points():
 @pytest.mark.heavy
 def test_each_precision_has_its_own_compiled_network(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    graph, probe = BundledGraph("sam2", "memory_attention"), create_probe("sam2_memory_attention")
+    graph, probe = BundledGraph("sam2", "memory_attention"), PROBES["sam2_memory_attention"]()
     outputs = (network.prepare_graph(graph)(Way("openvino", "cpu", name))(probe) for name in ("int8", "float32"))
     rounded, exact = (compare_samples(str(graph), take_samples(values)) for values in outputs)
     assert exact < 0.01 < rounded

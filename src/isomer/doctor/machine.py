@@ -78,15 +78,11 @@ def check_cache() -> CheckResult:
 
 def check_limits() -> CheckResult:
     """Report the limits of this process."""
-    limits = {
-        "cores": machine.usable_cores(),
-        "memory_bytes": machine.memory_limit(),
-        "open_files": machine.open_file_limit(),
-        "file_bytes": machine.file_size_limit(),
-    }
-    memory, files, size = (limits[name] for name in ("memory_bytes", "open_files", "file_bytes"))
+    cores, memory = machine.usable_cores(), machine.memory_limit()
+    files, size = machine.resource_limit("RLIMIT_NOFILE"), machine.resource_limit("RLIMIT_FSIZE")
+    limits = {"cores": cores, "memory_bytes": memory, "open_files": files, "file_bytes": size}
     descriptions = [
-        f"{limits['cores']} of {os.cpu_count()} cores",
+        f"{cores} of {os.cpu_count()} cores",
         f"{_bytes(memory)} of memory" if memory else "memory unknown",
         f"{files:,} open files" if files else "any number of open files",
         f"files of {_bytes(size)}" if size else "files of any size",

@@ -14,7 +14,7 @@ import numpy as np
 
 from isomer.recipes.arguments import create_path_parser, run_recipe
 from isomer.runtime.network import prepare_graph
-from isomer.runtime.probes import ANSWERS, create_probe, take_samples
+from isomer.runtime.probes import ANSWERS, PROBES, take_samples
 from isomer.runtime.ways import Way, list_graphs
 from isomer.system.files import atomic_path
 
@@ -25,8 +25,7 @@ def main() -> None:
     with np.load(ANSWERS) as file:
         arrays: dict[str, Any] = {name: file[name] for name in ("image", "mask")}
     for graph in list_graphs():
-        probe = create_probe(str(graph))
-        assert probe, f"{graph} has no probe"
+        probe = PROBES[str(graph)]()
         outputs = prepare_graph(graph)(Way("onnx", "cpu", "float32"))(probe)
         arrays |= {f"{graph}.{number}": values for number, values in enumerate(take_samples(outputs))}
     with atomic_path(ANSWERS) as temporary, temporary.open("wb") as stream:

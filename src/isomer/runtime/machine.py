@@ -59,7 +59,7 @@ def count_streams() -> int:
 
 def memory_limit() -> int | None:
     """Return the memory available to this process in bytes, the lowest of all limits; None if it is unknown."""
-    limits = [_limit("RLIMIT_AS")]
+    limits = [resource_limit("RLIMIT_AS")]
     for group in _find_groups("memory"):
         limits += _read_numbers(group / "memory.max", group / "memory.limit_in_bytes")
     if sys.platform != "win32":
@@ -78,18 +78,8 @@ def report_lack_of_memory() -> Iterator[None]:
         raise
 
 
-def open_file_limit() -> int | None:
-    """Return the maximum number of open files; None without a limit."""
-    return _limit("RLIMIT_NOFILE")
-
-
-def file_size_limit() -> int | None:
-    """Return the maximum size of a written file in bytes; None without a limit."""
-    return _limit("RLIMIT_FSIZE")
-
-
-def _limit(name: str) -> int | None:
-    """Return a limit of the process by its name in `resource`, or None."""
+def resource_limit(name: str) -> int | None:
+    """Return a limit of the process by its name in `resource`, such as `RLIMIT_NOFILE`; None without a limit."""
     if sys.platform == "win32":
         return None
     import resource

@@ -25,11 +25,6 @@ _NOISE = 1e-3  # mean difference that is accepted in any case, for outputs that 
 _SHIFT = 3  # pixels by which the second image of a pair is moved
 
 
-def create_probe(graph: str) -> Inputs | None:
-    """Return the input for a graph, given by the stem of its file; None for a graph that is not in the package."""
-    return _PROBES[graph]() if graph in _PROBES else None
-
-
 def read_answer(graph: str) -> list[NDArray[np.float32]]:
     """Return the stored `take_samples` of a graph's outputs for its probe."""
     return [values for name, values in _read_file().items() if name.startswith(f"{graph}.")]
@@ -131,7 +126,7 @@ def _detr() -> Inputs:
     return {"pixels": np.ascontiguousarray(pixels), "places": np.sin(_features(2, 3, 256, 1)).reshape(6, -1)}
 
 
-_PROBES: dict[str, Callable[[], Inputs]] = {
+PROBES: dict[str, Callable[[], Inputs]] = {
     "appearance": lambda: {"features": _features(6, 8, 768, 1.7)[None], "details": np.tile(_image(24, 32), 2)[None]},
     "correction_decoder": lambda: {
         "features": _features(8, 8, 278, 0.5)[None],
@@ -154,3 +149,4 @@ _PROBES: dict[str, Callable[[], Inputs]] = {
     "sam2_memory_attention": _sam2_memory_attention,
     "sam2_memory_encoder": lambda: {"coarse": _planes(14, 256), "mask": _probability(224, 224)},
 }
+"""Functions that create the input of each graph in the package, by the stem of its file."""

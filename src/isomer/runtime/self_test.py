@@ -19,7 +19,7 @@ from isomer.errors import InputError, brief, how_to_install
 from isomer.runtime.cache import derive_folder, get_network_folder, load_or_create
 from isomer.runtime.devices import Runtime, describe_failure
 from isomer.runtime.machine import describe_processor
-from isomer.runtime.probes import Inputs, compare_samples, create_probe, measure_error, take_samples
+from isomer.runtime.probes import PROBES, Inputs, compare_samples, measure_error, take_samples
 from isomer.runtime.ways import BundledGraph, Way
 
 NetworkFunction = Callable[[Inputs], list[NDArray[np.float32]]]
@@ -41,8 +41,7 @@ def check_way(graph: BundledGraph, way: Way, run: NetworkFunction) -> float:
     Raises:
         ValueError: The error is too large for the precision.
     """
-    probe = create_probe(str(graph))
-    assert probe, f"{graph} has no probe"
+    probe = PROBES[str(graph)]()
     error = compare_samples(str(graph), take_samples(run(probe)))
     if error > TOLERANCES[way.precision]:
         raise ValueError(f"its results are {error:.0%} off")
@@ -57,7 +56,7 @@ def select_way(graph: BundledGraph, groups: Sequence[Sequence[Way]], load: Calla
     Raises:
         InputError: No way works.
     """
-    if create_probe(str(graph)) is None:
+    if str(graph) not in PROBES:
         return groups[0][0]
     packages = sorted({Runtime(way.backend).package for group in groups for way in group})
     folder = derive_folder(get_network_folder(graph.path, packages, "tested"), (groups, describe_processor()))
@@ -100,7 +99,7 @@ def no_way(graph: BundledGraph, problem: str, groups: Sequence[Sequence[Way]]) -
 
 def _measure_time(graph: BundledGraph, run: NetworkFunction) -> float:
     """Return the seconds of the fastest of a few runs, which other programs disturb least."""
-    probe, times = create_probe(str(graph)) or {}, list[float]()
+    probe, times = PROBES[str(graph)](), list[float]()
     while len(times) < _TIMED_RUNS and sum(times) < _TIMED_SECONDS:
         start = perf_counter()
         run(probe)
@@ -111,11 +110,8 @@ def _measure_time(graph: BundledGraph, run: NetworkFunction) -> float:
 class Fallback:
     """A network that another one replaces if it ever raises an error. Both are loaded when they are first needed.
 
-    Args:
-        load: Loads the network.
-        load_other: Loads the one that replaces it, given the error.
-        note: Returns the message on that, given the error.
-        errors_to_pass: Errors that the other one would have too.
+    `load_other` and `note`, which returns the warning, get that error. `errors_to_pass` are raised as they are, because
+    the other network would have them too.
     """
 
     def __init__(
@@ -159,12 +155,7 @@ def run_on_device(
 ) -> NetworkFunction:
     """Return a network on a device. The processor takes over if their first results differ, or the device fails.
 
-    Args:
-        name: Name of the network, for the note.
-        device: Name of the device.
-        load: Loads the network on the device.
-        load_on_cpu: Loads it on the processor.
-        load_reference: Loads it there for the comparison, if that needs more precision.
+    `load_reference` loads it on the processor for the comparison, if that needs more precision than `load_on_cpu` has.
     """
 
     def load_compared() -> NetworkFunction:

@@ -666,11 +666,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     "isomer.runtime.create": {"BACKENDS": "isomer.options:BACKENDS"},
     "isomer.runtime.download": {"add_weights": "isomer.runtime.onnx_file:add_weights"},
     "isomer.runtime.export": {"put_in_place": "isomer.runtime.export:publish_files(made=temporary)"},
-    "isomer.runtime.machine": {
-        "file_size": "isomer.runtime.machine:file_size_limit",
-        "memory": "isomer.runtime.machine:memory_limit",
-        "open_files": "isomer.runtime.machine:open_file_limit",
-    },
+    "isomer.runtime.machine": {"memory": "isomer.runtime.machine:memory_limit"},
     "isomer.runtime.quantization": {"T": "isomer.options.option_group:T"},
     "isomer.serve.app": {
         "Kind": "isomer.serve.result_routes:Kind",
