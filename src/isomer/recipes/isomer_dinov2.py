@@ -16,7 +16,7 @@ from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
 from isomer.model.encoders.dinov2 import WIDTH
 from isomer.model.encoders.frozen import CELL
 from isomer.recipes.arguments import create_path_parser, run_recipe
-from isomer.runtime.conversion import export_onnx, share_weights, store_as_float16, write_onnx
+from isomer.runtime.conversion import export_onnx, write_with_shared_weights
 from isomer.runtime.uint8_network import Uint8Network
 from isomer.weights import DEFAULT_MODEL
 
@@ -35,9 +35,7 @@ def export_fusion(checkpoint: Path, folder: Path) -> None:
     features = torch.zeros(2, frames.shape[1] // CELL, frames.shape[2] // CELL, 2 * WIDTH)
     inputs = {"frames": frames, "flows": flows, "features": features}
     model = export_onnx(Uint8Network(network).eval(), inputs, (pixels, pixels, cells), "probabilities").model_proto
-    store_as_float16(model)
-    share_weights(model, weights)
-    write_onnx(model, folder / f"{DEFAULT_MODEL}_fusion.onnx")
+    write_with_shared_weights(model, weights, folder / f"{DEFAULT_MODEL}_fusion.onnx")
 
 
 def main() -> None:

@@ -48,13 +48,7 @@ class Graph(NamedTuple):
 
 
 def create_graph(network: Isomer, *, processing: bool = True) -> Graph:
-    """Prepare a network for conversion.
-
-    Args:
-        network: The network.
-        processing: Include pre- and post-processing: from uint8 [B, H, W, 3] to probabilities [B, H, W]. Otherwise from
-            normalized float32 [B, 3, H, W] to logits [B, 1, H, W].
-    """
+    """Prepare a network for conversion; see `isomer.runtime.export.export_network` for `processing`."""
     height, width = 2 * network.stride, 3 * network.stride
     if processing:
         images = torch.zeros(2, 2, height, width, 3, dtype=torch.uint8)
@@ -106,13 +100,9 @@ def _variable_sizes(graph: Graph) -> dict[int, Any]:
 
 
 def export_onnx(module: nn.Module, inputs: Mapping[str, Tensor], sizes: Any, *outputs: str) -> ONNXProgram:
-    """Convert a module to ONNX.
+    """Convert a module in evaluation mode to ONNX, given an example of each input and the names of the outputs.
 
-    Args:
-        module: The module, in evaluation mode.
-        inputs: An example of each argument, by the name of the input.
-        sizes: Variable dimensions of each, as `dynamic_shapes` of `torch.export.export`.
-        outputs: Names of the outputs.
+    `sizes` has the variable dimensions of each input, as `dynamic_shapes` of `torch.export.export`.
     """
     with _quiet(), torch.no_grad():
         exported = torch.export.export(module, tuple(inputs.values()), dynamic_shapes=sizes)
@@ -160,10 +150,11 @@ def store_as_float16(model: onnx.ModelProto) -> None:
     graph.node.extend(nodes)
 
 
-def share_weights(model: onnx.ModelProto, checkpoint: Path) -> None:
-    """Replace tensors by references to the same bytes in a safetensors file, which has to lie beside the model."""
+def write_with_shared_weights(model: onnx.ModelProto, checkpoint: Path, path: Path) -> None:
+    """Write a model that reads its weights from a checkpoint in float16, which has to lie beside it."""
     from onnx import TensorProto
 
+    store_as_float16(model)
     data = checkpoint.read_bytes()
     start = 8 + int.from_bytes(data[:8], "little")
     spans = (entry["data_offsets"] for name, entry in json.loads(data[8:start]).items() if name != "__metadata__")
@@ -174,6 +165,7 @@ def share_weights(model: onnx.ModelProto, checkpoint: Path) -> None:
                 tensor.external_data.add(key=key, value=str(value))
             tensor.data_location = TensorProto.EXTERNAL
             tensor.ClearField("raw_data")
+    write_onnx(model, path)
 
 
 def store_as_int8(model: onnx.ModelProto) -> None:

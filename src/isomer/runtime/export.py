@@ -19,12 +19,10 @@ from isomer.runtime.conversion import (
     INPUTS,
     Graph,
     create_graph,
-    share_weights,
-    store_as_float16,
     to_exported_program,
     to_onnx,
     to_openvino,
-    write_onnx,
+    write_with_shared_weights,
 )
 from isomer.system.files import FileTransaction, report_write_errors
 
@@ -83,10 +81,7 @@ def export_package(checkpoint: Path, path: str | Path) -> float:
         weights = temporary.with_suffix(".safetensors")
         save_model(load_checkpoint(checkpoint), weights, read_metadata(checkpoint), half=True)
         graph = create_graph(load_checkpoint(weights))
-        program = to_onnx(graph).model_proto
-        store_as_float16(program)
-        share_weights(program, weights)
-        write_onnx(program, temporary)
+        write_with_shared_weights(to_onnx(graph).model_proto, weights, temporary)
         return _check_and_publish(graph, temporary, path, _load_onnx, 3)
 
 
