@@ -189,32 +189,19 @@ class MaskReader:
 
     @cached_property
     def _summary(self) -> _Summary:
-        return _Summary.from_images(
-            (decode_mask(data, path), is_lossy(data))
-            for paths in self.files.values()
-            for path in paths
-            for data in [read_bytes(path)]
-        )
+        return _Summary(path for paths in self.files.values() for path in paths)
 
 
-@dataclass(frozen=True)
 class _Summary:
     """Values and colors of all masks of a sequence."""
 
-    # number of pixels of each value in the gray masks or, if it is the mask, in the alpha; int64 [256]
-    gray_counts: NDArray[np.int64]
-    has_indices: bool  # a palette mask has other indices than 0 and `VOID`
-    has_black: bool  # color masks contain black
-    has_white: bool  # color masks contain white
-    alpha_is_mask: bool  # the alpha differs
-    covers_border: bool  # in most masks, nearly all of the border is not black
-
-    @classmethod
-    def from_images(cls, images: Iterable[tuple[MaskImage, bool]]) -> _Summary:
+    def __init__(self, paths: Iterable[Path]) -> None:
         gray_counts, alpha_counts = np.zeros(256, np.int64), np.zeros(256, np.int64)
         colors: set[int] = set()
         has_indices, borders = False, []
-        for image, lossy in images:
+        for path in paths:
+            data = read_bytes(path)
+            image = decode_mask(data, path)
             levels = image.levels
             if image.alpha is not None:
                 alpha_counts += np.bincount(image.alpha.ravel(), minlength=256)[:256]
@@ -223,18 +210,15 @@ class _Summary:
                 has_indices |= bool(cv2.inRange(levels, 1, VOID - 1).any())
             elif gray is None:
                 colors |= {int(levels.max(axis=2).min()), int(levels.min(axis=2).max())}
-            elif not lossy:
+            elif not is_lossy(data):
                 gray_counts += np.bincount(gray.ravel(), minlength=256)[:256]
             borders.append(_covers_border(gray) if gray is not None else False)
-        alpha_is_mask = bool(np.count_nonzero(alpha_counts) > 1)
-        return cls(
-            gray_counts=alpha_counts if alpha_is_mask else gray_counts,
-            has_indices=has_indices,
-            has_black=0 in colors,
-            has_white=255 in colors,
-            alpha_is_mask=alpha_is_mask,
-            covers_border=len(borders) > 1 and sum(borders) > len(borders) / 2,
-        )
+        self.alpha_is_mask = bool(np.count_nonzero(alpha_counts) > 1)  # the alpha differs
+        self.gray_counts = alpha_counts if self.alpha_is_mask else gray_counts  # pixels of each value, int64 [256]
+        self.has_indices = has_indices  # a palette mask has other indices than 0 and `VOID`
+        self.has_black, self.has_white = 0 in colors, 255 in colors  # in the color masks
+        # In most masks, nearly all of the border is not black.
+        self.covers_border = len(borders) > 1 and sum(borders) > len(borders) / 2
 
 
 def read_image_mask(path: Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8]:
@@ -281,8 +265,7 @@ def _covers_border(levels: NDArray[np.uint8]) -> bool:
 def _find_unknown_value(counts: NDArray[np.int64]) -> int | None:
     """Return the value of unknown pixels in gray masks, -1 if there are none; None if the values have no known meaning.
 
-    Args:
-        counts: Number of pixels of each value, int64 [256].
+    `counts` has the number of pixels of each value, int64 [256].
     """
     values = {int(value) for value in np.flatnonzero(counts)} - {0}
     if values == {UNKNOWN, 255}:
