@@ -18,7 +18,6 @@ can delete it.
 
 from __future__ import annotations
 
-import argparse
 import hashlib
 import shutil
 from functools import cache
@@ -33,7 +32,7 @@ from isomer.errors import InputError
 from isomer.masks import find_outline
 from isomer.media import open_frames
 from isomer.media.images.files import read_image, write_image
-from isomer.recipes.arguments import run_recipe
+from isomer.recipes.arguments import create_path_parser, run_recipe
 from isomer.recipes.labels.labeller import KEPT, MAX_STEP, Label, Labeller
 from isomer.recipes.labels.review import read_review
 from isomer.recipes.labels.teacher import Teacher
@@ -131,9 +130,7 @@ def list_sources(folder: Path) -> list[Path]:
 
 def main() -> None:
     """Label the clips and pictures of a folder."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("source", type=Path, help="folder of clips or pictures")
-    parser.add_argument("out", type=Path, help="folder for the results")
+    parser = create_path_parser(__doc__, source="folder of clips or pictures", out="folder for the results")
     parser.add_argument("--kind", help="kind of all files (default: what stands before the first _ of each name)")
     parser.add_argument("--limit", type=int, help="label only so many files, counting those of earlier runs")
     parser.add_argument("--teacher", help="a larger SAM 2, such as facebook/sam2.1-hiera-large; needs transformers")

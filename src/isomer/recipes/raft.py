@@ -19,6 +19,7 @@ from torch import Tensor, nn
 from torch.export import Dim
 
 from isomer.errors import InputError
+from isomer.model.onnx_tensors import read_onnx_tensors
 from isomer.recipes.arguments import create_path_parser, run_recipe
 from isomer.runtime.conversion import export_onnx, remove_debug_info, write_onnx
 from isomer.weights import BUNDLED_WEIGHTS
@@ -82,18 +83,14 @@ def load_raft(path: str | Path = BUNDLED_WEIGHTS / "raft_small.onnx") -> RAFTSma
     path = Path(path)
     network = RAFTSmall()
     try:
-        stored = _initializers(path) if path.suffix == ".onnx" else _merge_gates(load_file(path))
+        if path.suffix == ".onnx":
+            stored = {name: torch.tensor(values) for name, values in read_onnx_tensors(path).items()}
+        else:
+            stored = _merge_gates(load_file(path))
         network.load_state_dict({name: stored[name] for name in network.state_dict()})
-    except Exception as error:  # the errors of safetensors and ONNX have no common base class
+    except Exception as error:  # a damaged file may raise anything
         raise InputError(f"{path}: no readable weights of RAFT-small; check the path") from error
     return network.eval()
-
-
-def _initializers(path: Path) -> dict[str, Tensor]:
-    import onnx
-    from onnx import numpy_helper
-
-    return {t.name: torch.tensor(numpy_helper.to_array(t)) for t in onnx.load(path).graph.initializer}
 
 
 def _merge_gates(published: dict[str, Tensor]) -> dict[str, Tensor]:

@@ -49,7 +49,7 @@ def add_hair(
         cover: Where a photograph shows hair, whose colors the strands take; None for a random part.
     """
     side = len(alpha)
-    style = Style(*list(STYLES.values())[rng.integers(len(STYLES))])
+    style = list(STYLES.values())[rng.integers(len(STYLES))]
     length, lean, curl, clump = (rng.uniform(*limits) for limits in style)
     lean *= rng.choice((-1, 1))
     is_dyed = cover is None and rng.random() < 0.65

@@ -90,9 +90,8 @@ def _draw_tile(
         large[..., :3] = _add_print(rng, large, scene[tuple(rng.integers(len(scene), size=2))][:3])
     large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
     tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
-    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:8]), (TILE, TILE), interpolation=cv2.INTER_AREA) / np.float32(
-        255
-    )
+    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:8]), (TILE, TILE), interpolation=cv2.INTER_AREA)
+    thin = thin / np.float32(255)  # ropes, the lines behind, and hair
     hair, rng = _simulate_hair(rng, thin[..., 2]), np.random.default_rng(errors)
     if is_real and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)

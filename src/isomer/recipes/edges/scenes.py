@@ -47,13 +47,7 @@ _MIN_IOU = 0.7  # of the map's mask with the true one; below it the map shows an
 
 
 class SceneMaker:
-    """Creates random scenes.
-
-    Args:
-        objects: Photographs of objects.
-        textures: RGB photographs for surfaces and backgrounds.
-        map_scene: Gives a scene its maps.
-    """
+    """Creates random scenes from photographs of objects, and RGB textures for surfaces and backgrounds."""
 
     def __init__(self, objects: Sequence[LabelledPhoto], textures: Sequence[Image], map_scene: MapScene) -> None:
         self._objects, self._textures, self._map_scene = objects, textures, map_scene
