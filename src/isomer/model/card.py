@@ -16,12 +16,9 @@ from isomer.weights import NON_COMMERCIAL
 HEADER = "isomer"
 """Entry of a safetensors header with all that Isomer stores; the order of several entries would vary."""
 
-WEIGHTS_LICENSE = NON_COMMERCIAL.name
-"""Terms of the non-commercial weights in the package, and of all that is made from them."""
-
 _LICENSES = {
-    WEIGHTS_LICENSE: "For research and other non-commercial use, as the weights that this network was trained from; "
-    "see `LICENSES/LicenseRef-Isomer-Weights.txt` of Isomer.",
+    NON_COMMERCIAL.name: "For research and other non-commercial use, "
+    "as the weights that this network was trained from; see `LICENSES/LicenseRef-Isomer-Weights.txt` of Isomer.",
     "": "Not stated. It depends on the terms of the training data and of the initial weights.",
 }
 _SCORE = re.compile("[JF](/|&|$)")

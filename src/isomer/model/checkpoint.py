@@ -125,11 +125,7 @@ def load_weights(
 ) -> None:
     """Load a safetensors or PyTorch file into any module.
 
-    Args:
-        module: The module.
-        path: The file.
-        expected: What the file has to contain, for the message of an error.
-        convert: Returns the module's tensors, given those of the file.
+    `convert` turns the file's tensors into those of the module. `expected` names the right kind of file in errors.
 
     Raises:
         InputError: The file cannot be read, or a tensor is missing, unknown or of another shape.
@@ -174,15 +170,12 @@ def _read_pickle(path: Path, remedy: str) -> dict[str, Any]:
         with warnings.catch_warnings(), torch.serialization.safe_globals(_NUMPY_NUMBERS), path.open("rb") as file:
             warnings.simplefilter("ignore")  # on other pickles, which are refused below
             content = torch.load(file, map_location="cpu", weights_only=True)
-    except pickle.UnpicklingError as error:
-        if "Unsupported" not in str(error):
-            raise InputError(f"{path}: not readable by PyTorch; {_DAMAGED}") from error
-        raise InputError(
-            f"{path}: contains Python objects, whose loading can run code; save its state dict alone"
-        ) from error
     except InputError:
         raise
     except Exception as error:  # a damaged pickle may raise anything
+        if isinstance(error, pickle.UnpicklingError) and "Unsupported" in str(error):
+            problem = "contains Python objects, whose loading can run code; save its state dict alone"
+            raise InputError(f"{path}: {problem}") from error
         raise InputError(f"{path}: not readable by PyTorch; {_DAMAGED}") from error
     if not isinstance(content, dict):
         raise InputError(f"{path}: contains no dict of tensors but one {type(content).__name__}; {remedy}")

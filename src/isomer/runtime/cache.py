@@ -138,7 +138,7 @@ def prune(newest: Path) -> None:
 
 
 def _read_entry(folder: Path, read: Callable[[Path], T]) -> tuple[T] | None:
-    """Return what an entry has, and mark it as used; None if it is damaged."""
+    """Read an entry and mark it as used. Return its content in a tuple, or None if it is damaged."""
     with suppress(OSError):
         os.utime(folder)
     with suppress(Exception):  # every runtime has its own exceptions

@@ -15,7 +15,7 @@ from isomer.runtime.network import load_network
 from isomer.weights import DEFAULT_MODEL
 
 _CELL, _PATCH = 16, 14  # stride of the features in the network's input, and in that of DINOv2
-_KEPT = 4  # results; a frame has at most so many views
+_KEPT = 4  # number of results; the network sees a frame in at most so many views
 
 
 class FrameFeatures:
@@ -34,7 +34,7 @@ class FrameFeatures:
         return features
 
     def recall(self, frame: NDArray[np.uint8]) -> NDArray[np.float32]:
-        """Return the same, without a run if the frame has had one lately."""
+        """Return the features of a frame; DINOv2 runs only if the frame is not among the last few."""
         features = next((known for other, known in self._recent.copy() if np.array_equal(other, frame)), None)
         return self(frame) if features is None else features
 

@@ -58,13 +58,11 @@ def find_head(state: dict[str, Any], path: Path) -> tuple[HeadName, int]:
 
 
 def keep_earlier_defaults(config: TrainConfig, state: dict[str, Any], path: Path) -> TrainConfig:
-    """Return the config with which a state goes on; it is the given one, unless an update has changed its file."""
+    """Return the config to resume with: the given one, without what an update has changed in the packaged config."""
     stored = _read_config(state, path)
     # Up to 0.6.0 the optimizer had no name, so in such a run Muon can only come from today's packaged config.
-    if "name" in stored.optimizer.model_fields_set or (config.model.encoder, config.optimizer.name) != (
-        "dinov2",
-        "muon",
-    ):
+    has_muon = (config.model.encoder, config.optimizer.name) == ("dinov2", "muon")
+    if "name" in stored.optimizer.model_fields_set or not has_muon:
         return config
     from isomer._legacy.training_config import restore_packaged_values
 

@@ -118,23 +118,15 @@ class DataConfig(_Section):
         return [entry.path.as_posix() if entry.path.name else root for group in groups for entry in group]
 
     @model_validator(mode="after")
-    def _check_fractions(self) -> DataConfig:
+    def _check_combinations(self) -> DataConfig:
         if self.drop_motion + self.motion_from_frame + self.drop_appearance > 1:
             raise ValueError("drop_motion, motion_from_frame and drop_appearance are more than 1 together")
         if self.wide + self.tall > 1:
             raise ValueError("wide and tall are more than 1 together")
-        return self
-
-    @model_validator(mode="after")
-    def _check_reuse(self) -> DataConfig:
         if self.reuse and (self.motion_from_frame or self.drop_appearance or self.exact_flow):
             raise ValueError("reuse goes with motion_from_frame: 0, drop_appearance: 0 and exact_flow: false")
         if self.cache and not self.reuse:
             raise ValueError("cache goes with reuse")
-        return self
-
-    @model_validator(mode="after")
-    def _check_sources(self) -> DataConfig:
         if self.real < 1 and not (self.cutouts and self.backgrounds):
             raise ValueError("cutouts and backgrounds are needed unless real is 1")
         if self.real == 1 and self.clutter:

@@ -35,5 +35,5 @@ def load_features(frame: NDArray[np.uint8], folder: Path | None = None) -> NDArr
 
 @cache
 def _load_dinov2(width: int, height: int) -> FrameFeatures:
-    """Return a network for one size. A single one keeps only a few sizes compiled, and would load them in turn."""
+    """Return DINOv2 for one size. A shared one keeps only a few sizes compiled, and would reload them all the time."""
     return FrameFeatures(Runtime(device="cpu"), threads=1)

@@ -11,7 +11,7 @@ STOP_SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP"
 
 
 class StopRequest:
-    """Context that records the first of `STOP_SIGNALS`; the next one acts as usual. Ignored ones (nohup) stay so."""
+    """Context in which the first of `STOP_SIGNALS` only sets `is_set`. Ignored signals (nohup) stay ignored."""
 
     def __init__(self) -> None:
         self.is_set = False

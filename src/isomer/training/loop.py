@@ -43,13 +43,9 @@ from isomer.training.validation import Validator, normalize
 def train(config: TrainConfig, *, resume: bool = False) -> bool:
     """Train a network.
 
-    The output folder gets `last.pt`, from which the run resumes exactly, `last.safetensors` with the averaged weights,
+    The output folder gets `last.pt`, from which `resume` goes on exactly, `last.safetensors` with the averaged weights,
     `best.safetensors` with those of the best J&F in validation, and the logs of TensorBoard. Step s depends only on the
     weights before it and on (seed, s), which determine samples, learning rate and random numbers.
-
-    Args:
-        config: Config of the run.
-        resume: Continue from `last.pt`.
 
     Returns:
         Whether the run is complete. After Ctrl-C, SIGTERM or SIGHUP it is not, but a checkpoint is written.

@@ -117,10 +117,9 @@ def _prune_block(block: HiddenBlock, mean: Tensor, covariance: Tensor, tolerance
     # Solved again, because rounding can restore removed channels; the bias replaces the means of the removed ones.
     fitted = torch.linalg.solve(covariance[channels][:, channels], covariance[channels] @ weight.T).T
     block.keep(channels)
-    with torch.no_grad():
-        assert project.bias is not None
-        project.weight.flatten(1).copy_(fitted)
-        project.bias += weight @ mean - fitted @ mean[channels]
+    assert project.bias is not None
+    project.weight.flatten(1).copy_(fitted)
+    project.bias += weight @ mean - fitted @ mean[channels]
 
 
 def channels_to_keep(weight: Tensor, covariance: Tensor, tolerance: float) -> Tensor:

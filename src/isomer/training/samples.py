@@ -133,9 +133,6 @@ class TrainingSamples(Dataset[Sample]):
                 if self._config.data.strict or len(skipped) == _ATTEMPTS:
                     raise
 
-    def _draw(self, index: int, attempt: int, size: tuple[int, int]) -> Sample:
-        return Sample(*self._create(np.random.default_rng((self._config.seed, 0, index, attempt)), size))
-
     def _size(self, step: int) -> tuple[int, int]:
         """Return the size of the samples of a step as (width, height)."""
         data, rng = self._config.data, np.random.default_rng((self._config.seed, 1, step))
@@ -147,17 +144,15 @@ class TrainingSamples(Dataset[Sample]):
             return network_size(16, 9, size, _STRIDE)
         return network_size(9, 16, size, _STRIDE) if draw < data.wide + data.tall else (size, size)
 
-    def _create(
-        self, rng: np.random.Generator, size: tuple[int, int]
-    ) -> tuple[Image, Image, NDArray[np.uint8], tuple[str, ...]]:
-        is_real = bool(self.videos) and rng.random() < self._config.data.real
+    def _draw(self, index: int, attempt: int, size: tuple[int, int]) -> Sample:
+        data, rng = self._config.data, np.random.default_rng((self._config.seed, 0, index, attempt))
+        is_real = bool(self.videos) and rng.random() < data.real
         create_pair = self._create_real_pair if is_real else self._create_synthetic_pair
         first, second, mask, flow, sources = create_pair(rng, size)
-        if flow is None and _happens(rng, self._config.data.reflection):  # a given flow would lack the mirror image
+        if flow is None and _happens(rng, data.reflection):  # a given flow would lack the mirror image
             first, second, mask = reflect(rng, first, second, mask)
         first, second = degrade(rng, first, second)
         image = estimate_flow_image(first, second) if flow is None else flow_to_image(flow)
-        data = self._config.data
         # Only the first frame has a mask, so these changes come after the flow.
         if _happens(rng, data.recolor):
             first = recolor(rng, first, mask)
@@ -172,7 +167,7 @@ class TrainingSamples(Dataset[Sample]):
             image = first
         elif draw < data.drop_motion + data.motion_from_frame + data.drop_appearance:
             first = np.full_like(first, 127)
-        return first, image, mask, sources
+        return Sample(first, image, mask, sources)
 
     def _create_synthetic_pair(self, rng: np.random.Generator, size: tuple[int, int]) -> _Pair:
         """Render two frames of a synthetic scene."""

@@ -7,7 +7,6 @@ arXiv:2105.15203. Tensor names are those of the published ImageNet checkpoint (`
 from __future__ import annotations
 
 import math
-from typing import ClassVar
 
 import torch.nn.functional as F
 from torch import Tensor, nn
@@ -84,9 +83,9 @@ class MixBlock(nn.Module):
 class MiTB0(Encoder):
     """Mix Transformer B0: 3.3 M parameters."""
 
-    channels: ClassVar[tuple[int, int, int, int]] = (32, 64, 160, 256)
-    mean: ClassVar[tuple[float, float, float]] = (0.485, 0.456, 0.406)
-    std: ClassVar[tuple[float, float, float]] = (0.229, 0.224, 0.225)
+    channels = (32, 64, 160, 256)
+    mean = (0.485, 0.456, 0.406)
+    std = (0.229, 0.224, 0.225)
 
     def __init__(self, drop_path: float = 0.1) -> None:
         super().__init__()

@@ -12,7 +12,6 @@ import re
 from collections import OrderedDict
 from collections.abc import Mapping
 from functools import reduce
-from typing import ClassVar
 
 import torch
 import torch.nn.functional as F
@@ -183,9 +182,9 @@ class Stage(nn.Module):
 class SwinTiny(Encoder):
     """Swin-T: 27.5 M parameters."""
 
-    channels: ClassVar[tuple[int, int, int, int]] = (96, 192, 384, 768)
-    mean: ClassVar[tuple[float, float, float]] = (0.485, 0.456, 0.406)
-    std: ClassVar[tuple[float, float, float]] = (0.229, 0.224, 0.225)
+    channels = (96, 192, 384, 768)
+    mean = (0.485, 0.456, 0.406)
+    std = (0.229, 0.224, 0.225)
 
     def __init__(self, drop_path: float = 0.1) -> None:
         super().__init__()
