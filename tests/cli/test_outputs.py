@@ -64,6 +64,7 @@ def test_the_output_has_the_name_and_the_format_that_are_given(words: str, outpu
         ("clip.mp4 --matte", "did you mean --edges matte?"),
         ("clip.mp4 --cutout", "did you mean --format cutout?"),
         ("clip.mp4 -o my new clip.mov", "my new clip.mov: has blanks; put it in quotes"),
+        pytest.param(f"CLIP.mov --title {'a' * 280}", "CLIP.mov: no such file or folder", id="long title"),
         ("objects .", "contains videos, not images; give one of them"),
     ],
 )
