@@ -15,6 +15,7 @@ from torch import nn
 
 from isomer.benchmark.parts import PartTimer, part_timer
 from isomer.benchmark.pipeline import STAGES, benchmark, count_flops
+from isomer.cli.benchmark import _overrides
 from isomer.cli.main import main
 from isomer.media.writing import rendering
 from isomer.model.fusion import FeedForward
@@ -185,6 +186,11 @@ def test_chart_is_written(tmp_path: Path) -> None:
     assert (tmp_path / "stages.png").read_bytes().startswith(b"\x89PNG")
 
 
+@pytest.mark.parametrize(("text", "value"), [("False", False), ("false", False), ("True", True)])
+def test_a_comparison_turns_a_switch_off_or_on(text: str, value: bool) -> None:
+    assert _overrides([f"bars={text}"]) == {"bars": value}
+
+
 @pytest.mark.parametrize(
     ("option", "message"),
     [
@@ -192,6 +198,7 @@ def test_chart_is_written(tmp_path: Path) -> None:
         ("size=big", "--size big: must be a whole number"),
         ("size=7", "--size 7: must be 64 to 4096"),
         ("batch=0", "--batch 0: must be 1 to 1024"),
+        ("bars=never", "--bars never: must be True or False"),
     ],
 )
 def test_invalid_comparisons_are_refused(option: str, message: str, capsys: pytest.CaptureFixture[str]) -> None:

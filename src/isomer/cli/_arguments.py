@@ -200,6 +200,8 @@ def _explain_format(text: str) -> str:
 
 def convert(text: str, kind: type) -> object:
     """Return the typed text as a value of a type, or unchanged if it is none; `Option.check` then refuses it."""
+    if kind is bool:  # `bool` is true for any text
+        return {"true": True, "false": False}.get(text.lower(), text)
     try:
         return text if isinstance(text, kind) else kind(text)  # argparse converts a default too
     except ValueError:
