@@ -27,6 +27,11 @@ from isomer.metrics import (
 )
 
 
+def _unpack(words: bits.Words, width: int) -> np.ndarray:
+    """Unpack words [..., H, ceil(W / 64)] into masks [..., H, W]."""
+    return np.unpackbits(words.view(np.uint8), axis=-1, count=width, bitorder="little").astype(bool)
+
+
 def _shapes() -> st.SearchStrategy[tuple[int, int]]:
     return st.tuples(st.integers(2, 40), st.integers(2, 140))
 
@@ -136,11 +141,11 @@ def test_measures_are_symmetric_and_in_range(pair):
 def test_dilation_matches_a_disk(mask, radius):
     words = bits.pack_above([mask.astype(np.uint8)], [0])
     assert bits.count(words) == mask.sum()
-    np.testing.assert_array_equal(bits.unpack(words, mask.shape[1])[0], mask)
+    np.testing.assert_array_equal(_unpack(words, mask.shape[1])[0], mask)
     np.testing.assert_array_equal(
-        bits.unpack(bits.boundaries(words, mask.shape[1]), mask.shape[1])[0], naive.boundary(mask)
+        _unpack(bits.boundaries(words, mask.shape[1]), mask.shape[1])[0], naive.boundary(mask)
     )
-    near = bits.unpack(bits.dilate_disk(words, radius), mask.shape[1])[0]
+    near = _unpack(bits.dilate_disk(words, radius), mask.shape[1])[0]
     y, x = np.nonzero(mask)
     rows, columns = np.mgrid[: mask.shape[0], : mask.shape[1]]
     squared = (rows[..., None] - y) ** 2 + (columns[..., None] - x) ** 2
@@ -154,7 +159,7 @@ def test_disks_around_the_corners_are_whole(shape):
         squared = (rows - y) ** 2 + (columns - x) ** 2
         words = bits.pack_above([(squared == 0).astype(np.uint8)], [0])
         for radius in range(1, 70):
-            disk = bits.unpack(bits.dilate_disk(words, radius), shape[1])[0]
+            disk = _unpack(bits.dilate_disk(words, radius), shape[1])[0]
             assert np.array_equal(disk, squared <= radius**2), (y, x, radius)
 
 

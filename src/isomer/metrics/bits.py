@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 
 import numpy as np
@@ -23,11 +24,6 @@ def pack_above(images: Sequence[NDArray[np.uint8]], thresholds: Sequence[int]) -
         np.greater(image, threshold, out=mask[:, :width])
     packed = np.packbits(masks, bitorder="little").view("<u8")
     return np.asarray(packed.reshape(len(images), height, words), np.uint64)
-
-
-def unpack(words: Words, width: int) -> NDArray[np.bool_]:
-    """Unpack words [..., H, ceil(W / 64)] into masks [..., H, W]."""
-    return np.unpackbits(words.view(np.uint8), axis=-1, count=width, bitorder="little").astype(bool)
 
 
 def count(words: Words) -> int:
@@ -70,28 +66,19 @@ def dilate_disk(masks: Words, radius: int) -> Words:
     rows[..., :words] = masks
     out = np.zeros_like(rows)
     reach = 0
-    for half_width, offsets in _disk_rows(radius):
+    for offset in range(radius, -1, -1):  # the rows of the disk by their distance from its center, narrowest first
+        half_width = math.isqrt(radius * radius - offset * offset)
         while reach < half_width:
             # A longer step would leave a gap beside a pixel whose run is cut off by an end of the array.
             step = min(half_width - reach, reach + 1, _WORD - 1)
             rows = _shift_and_merge(rows, step)
             reach += step
-        for offset in offsets:
-            if offset == 0:
-                out |= rows
-            elif offset < height:
-                out[:, offset:] |= rows[:, :-offset]
-                out[:, :-offset] |= rows[:, offset:]
+        if offset == 0:
+            out |= rows
+        elif offset < height:
+            out[:, offset:] |= rows[:, :-offset]
+            out[:, :-offset] |= rows[:, offset:]
     return out[..., :words]
-
-
-def _disk_rows(radius: int) -> list[tuple[int, list[int]]]:
-    """Return the rows of the disk as (half width, their distances from the center), narrowest first."""
-    rows: dict[int, list[int]] = {}
-    for offset in range(radius + 1):
-        half_width = int((radius * radius - offset * offset) ** 0.5)
-        rows.setdefault(half_width, []).append(offset)
-    return sorted(rows.items())
 
 
 def _shift_and_merge(rows: Words, step: int) -> Words:

@@ -10,6 +10,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import find_window
+
 LEVELS = 256
 
 
@@ -104,8 +106,7 @@ def count_levels(prediction: NDArray[np.uint8], salient: NDArray[np.uint8], scal
     both, foreground = np.zeros(LEVELS, np.int64), np.zeros(LEVELS, np.int64)
     if highest - lowest > 1:
         between = np.asarray(cv2.inRange(prediction, lowest + 1, highest - 1), np.uint8)
-        left, top, width, height = cv2.boundingRect(between)
-        block = slice(top, top + height), slice(left, left + width)
+        block = find_window(between)
         both += _histogram(prediction[block], between[block])
         foreground += _histogram(prediction[block], between[block] & salient[block])
     at_highest = np.asarray(cv2.inRange(prediction, highest, highest), np.uint8)

@@ -8,6 +8,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import find_window
 from isomer.metrics.measure import FramePair, MeanMeasure
 from isomer.metrics.saliency import EPS
 
@@ -56,7 +57,7 @@ class WeightedFMeasure(MeanMeasure):
 
 def _sum_false_alarms(error: NDArray[np.uint8], salient: NDArray[np.uint8]) -> float:
     """Return the sum over the background of error x (2 - 0.5^(distance to the object / 5))."""
-    area = _around(error | salient)
+    area = find_window(error | salient)
     background = cv2.bitwise_not(salient[area])
     false = cv2.bitwise_and(error[area], background).ravel()
     positions = np.flatnonzero(false != 0)
@@ -71,18 +72,12 @@ def _sum_false_alarms(error: NDArray[np.uint8], salient: NDArray[np.uint8]) -> f
 def _sum_missed(error: NDArray[np.uint8], salient: NDArray[np.uint8]) -> float:
     """Return the sum over the object of the minimum of the error and its Gaussian mean."""
     missed = error & salient
-    area = _around(missed, _WINDOW + _MARGIN)  # the mean needs no other pixels
+    area = find_window(missed, _WINDOW + _MARGIN)  # the mean needs no other pixels
     missed = missed[area]
     errors = _extend_errors(missed, salient[area])
     mean = cv2.sepFilter2D(errors, cv2.CV_64F, _GAUSSIAN, _GAUSSIAN, borderType=cv2.BORDER_CONSTANT)
-    box = _around(missed)
+    box = find_window(missed)
     return float(np.minimum(mean[box], missed[box]).sum())
-
-
-def _around(mask: NDArray[np.uint8], margin: int = 0) -> tuple[slice, slice]:
-    """Return the rows and columns of the box around all nonzero pixels, with a margin in pixels."""
-    left, top, width, height = cv2.boundingRect(mask)
-    return slice(max(top - margin, 0), top + height + margin), slice(max(left - margin, 0), left + width + margin)
 
 
 def _extend_errors(missed: NDArray[np.uint8], salient: NDArray[np.uint8]) -> NDArray[np.uint8]:
