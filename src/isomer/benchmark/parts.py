@@ -6,6 +6,7 @@ import re
 import time
 from collections import defaultdict
 from collections.abc import Callable
+from contextlib import ExitStack
 from functools import partial
 from importlib.util import find_spec
 from typing import TYPE_CHECKING
@@ -43,9 +44,9 @@ def part_timer(backend: Backend, shape: tuple[int, ...]) -> PartTimer:
 
 def _time_in_pytorch(backend: TorchBackend, frames: Images, flows: Images) -> dict[str, float]:
     """Time the modules of the network with hooks, which wait for the device and so slow the network down."""
-    times: dict[str, float] = defaultdict(float)
-
     import torch
+
+    times: dict[str, float] = defaultdict(float)
 
     def now() -> float:
         if backend.device.type == "cuda":
@@ -58,15 +59,11 @@ def _time_in_pytorch(backend: TorchBackend, frames: Images, flows: Images) -> di
     def stop(name: str, *_: object) -> None:
         times[name] += now()
 
-    hooks = []
-    for name, part in backend.network.named_children():
-        hooks.append(part.register_forward_pre_hook(partial(start, name)))
-        hooks.append(part.register_forward_hook(partial(stop, name)))
-    try:
+    with ExitStack() as hooks:
+        for name, part in backend.network.named_children():
+            hooks.enter_context(part.register_forward_pre_hook(partial(start, name)))
+            hooks.enter_context(part.register_forward_hook(partial(stop, name)))
         backend(frames, flows)
-    finally:
-        for hook in hooks:
-            hook.remove()
     return dict(times)
 
 

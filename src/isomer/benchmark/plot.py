@@ -11,12 +11,10 @@ from isomer.system.files import atomic_path
 
 def plot_stages(summaries: Sequence[dict[str, Any]], path: str | Path) -> None:
     """Draw one stacked bar per summary (`Measurement.summary`): milliseconds per frame by stage."""
-    import matplotlib
+    from matplotlib.figure import Figure  # not pyplot, whose backend and open figures are those of the user
 
-    matplotlib.use("agg")
-    import matplotlib.pyplot as plt
-
-    figure, axes = plt.subplots(figsize=(9, 1.8 + 0.7 * len(summaries)), layout="constrained")
+    figure = Figure(figsize=(9, 1.8 + 0.7 * len(summaries)), layout="constrained")
+    axes = figure.subplots()
     names = list(summaries[0]["stages_of_all_frames_ms"])
     left = [0.0] * len(summaries)
     labels = [_describe(summary["configuration"]) for summary in summaries]
@@ -32,7 +30,6 @@ def plot_stages(summaries: Sequence[dict[str, Any]], path: str | Path) -> None:
     figure.legend(ncols=5, loc="outside lower center", frameon=False)
     with atomic_path(path) as temporary:
         figure.savefig(temporary, dpi=150)
-    plt.close(figure)
 
 
 def _describe(configuration: dict[str, Any]) -> str:

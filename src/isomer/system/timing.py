@@ -4,47 +4,43 @@ from __future__ import annotations
 
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from typing import TypeVar
 
 T = TypeVar("T")
 
-# While stages are recorded: a function from the name of a stage to the context that times one run of it.
-_timer: ContextVar[Callable[[str], AbstractContextManager[None]] | None] = ContextVar("timer", default=None)
+# While stages are recorded: the seconds of each run by stage, and for each running stage those of the stages within it.
+_record: ContextVar[tuple[dict[str, list[float]], list[float]] | None] = ContextVar("stages", default=None)
 
 
 @contextmanager
 def record_stages() -> Iterator[dict[str, list[float]]]:
     """Collect the seconds of each run of each stage in this thread, without those of the stages that it calls."""
     times = defaultdict[str, list[float]](list)
-    inner = [0.0]  # for each stage that is running, the seconds that stages within it have taken
-
-    @contextmanager
-    def time_stage(stage: str) -> Iterator[None]:
-        inner.append(0.0)
-        start = time.perf_counter()
-        try:
-            yield
-            times[stage].append(time.perf_counter() - start - inner[-1])  # not at the end of an iterator, which raises
-        finally:
-            inner.pop()
-            inner[-1] += time.perf_counter() - start
-
-    token = _timer.set(time_stage)
+    token = _record.set((times, [0.0]))
     try:
         yield times
     finally:
-        _timer.reset(token)
+        _record.reset(token)
 
 
 @contextmanager
 def timed(stage: str) -> Iterator[None]:
     """Mark a block or, as a decorator, a function as one run of a stage."""
-    timer = _timer.get()
-    with timer(stage) if timer else nullcontext():
+    if (record := _record.get()) is None:
         yield
+        return
+    times, inner = record
+    inner.append(0.0)
+    start = time.perf_counter()
+    try:
+        yield
+        times[stage].append(time.perf_counter() - start - inner[-1])  # not at the end of an iterator, which raises
+    finally:
+        inner.pop()
+        inner[-1] += time.perf_counter() - start
 
 
 def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
@@ -57,4 +53,4 @@ def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
                     item = next(items)
                 yield item
 
-    return items if _timer.get() is None else time_each()
+    return items if _record.get() is None else time_each()
