@@ -66,7 +66,7 @@ def evaluate_zvos(
             for name, files in find_mask_files(folder).items()  # `isomer batch` adds these endings
         }
         if not sequences:
-            notes += find_unannotated(method, predicted, list(annotated))
+            notes += find_unannotated(method, predicted, annotated)
         method_pairs, method_notes = pair_method(method, predicted, annotated, protocol, names, missing, values)
         if not method_pairs:
             raise InputError(f"{folder}: contains no prediction of an annotated frame; check both folders")

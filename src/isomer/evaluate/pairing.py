@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, NamedTuple
@@ -17,6 +17,7 @@ Missing = Literal["error", "zero", "skip"]
 """How to treat frames without prediction."""
 
 _MAX_LISTED = 5  # names in a message
+_TREATMENTS: dict[Missing, str] = {"zero": "scored as all black", "skip": "left out"}
 
 
 class FramePaths(NamedTuple):
@@ -46,19 +47,10 @@ def pair_method(
     missing: Missing,
     values: MaskValues,
 ) -> tuple[list[SequencePair], list[str]]:
-    """Pair the predictions of a method with the annotations.
+    """Return the pairs of a method by sequence, and notes on frames that are left out or filled in.
 
-    Args:
-        method: Name of the method.
-        predicted: Files of the predictions by sequence and frame.
-        annotated: Files of the annotations by sequence.
-        protocol: Protocol that tells which frames count.
-        measures: Names of the measures; a frame is paired if it counts for one of them.
-        missing: How to treat frames without prediction.
-        values: Meaning of the values in the annotations.
-
-    Returns:
-        The pairs by sequence, and notes on frames that are left out or filled in.
+    `predicted` has the files by sequence and frame, `annotated` by sequence. A frame is paired if the protocol counts
+    it for one of the measures.
     """
     if len(predicted) == len(annotated) == 1:  # two folders of images, whatever their names
         predicted = dict(zip(annotated, predicted.values(), strict=True))
@@ -92,9 +84,6 @@ def pair_method(
     return pairs, notes
 
 
-_TREATMENTS: dict[Missing, str] = {"error": "", "zero": "scored as all black", "skip": "left out"}
-
-
 def _name_frames(predictions: Iterable[str], files: Sequence[Path]) -> dict[str, tuple[Path, ...]]:
     """Group annotation files by frame; a frame has the name of its prediction or, without one, of its annotation."""
     matched, others = match_masks(list(predictions), files)
@@ -113,11 +102,10 @@ def _report_missing(sequence: str, absent: Sequence[str], count: int, missing: M
     return f"{problem}, {_TREATMENTS[missing]}"
 
 
-def find_unannotated(method: str, predicted: Iterable[str], annotated: Sequence[str]) -> Iterator[str]:
+def find_unannotated(method: str, predicted: Collection[str], annotated: Collection[str]) -> Iterator[str]:
     """Yield a note if a method has predictions for sequences without annotation."""
-    names = list(predicted)
-    others = [name for name in names if name not in annotated]
-    if others and not len(names) == len(annotated) == 1:
+    others = [name for name in predicted if name not in annotated]
+    if others and not len(predicted) == len(annotated) == 1:
         yield f"{method}: {count_noun(len(others), 'sequence')} without annotation not scored: {list_names(others)}"
 
 

@@ -48,11 +48,7 @@ _CURVES = ("Fbeta", "E")
 def score_sequence(
     pair: SequencePair, protocol: Protocol, names: tuple[str, ...], max_pixels: int
 ) -> tuple[SequenceResult, list[str]]:
-    """Score one method on one sequence.
-
-    Returns:
-        The scores, and notes on unusual predictions and annotations.
-    """
+    """Return the scores of one method on one sequence, and notes on unusual predictions and annotations."""
     measures = {name: MEASURES[name](protocol) for name in names}
     values: dict[str, list[float]] = {name: [] for name in names}
     reader = PredictionReader(max_pixels)

@@ -14,7 +14,6 @@ from isomer.errors import InputError, printable
 from isomer.evaluate.results import Evaluation, MethodResult
 from isomer.system.files import FileTransaction, report_write_errors
 
-_FORMATS = (".csv", ".json", ".tex")
 _PERCENT = ("J&F", "J", "F", "T")
 _LOWER_IS_BETTER = ("J-decay", "F-decay", "T-mean", "T-recall", "T-decay", "MAE")
 _LATEX = {
@@ -65,7 +64,7 @@ def save(evaluation: Evaluation, *files: str | Path) -> None:
     check_formats(paths)
     with FileTransaction() as transaction:
         for path in paths:
-            text = {".csv": to_csv, ".json": to_json, ".tex": to_latex}[path.suffix.lower()](evaluation)
+            text = _FORMATS[path.suffix.lower()](evaluation)
             with report_write_errors(path):
                 transaction.file(path).write_text(text, encoding="utf-8")
 
@@ -122,6 +121,9 @@ def to_latex(evaluation: Evaluation) -> str:
             )
         lines.append(" & ".join((_escape(method), *cells)) + r" \\")
     return "\n".join([*lines, r"\hline", r"\end{tabular}"]) + "\n"
+
+
+_FORMATS = {".csv": to_csv, ".json": to_json, ".tex": to_latex}
 
 
 def _rows(result: MethodResult) -> Iterator[tuple[str, int, dict[str, float]]]:
@@ -186,8 +188,8 @@ def _align(header: tuple[str, ...], rows: list[tuple[str, ...]]) -> list[str]:
 def _latex_column(column: str) -> str:
     measure, _, kind = column.partition("-")
     arrow = r"\downarrow" if column in _LOWER_IS_BETTER else r"\uparrow"
-    label = rf"\mathrm{{{kind}}}" if kind else ""
-    return rf"${_LATEX[measure]}{'~' if kind else ''}{label}{arrow}$"
+    label = rf"~\mathrm{{{kind}}}" if kind else ""
+    return rf"${_LATEX[measure]}{label}{arrow}$"
 
 
 def _escape(text: str) -> str:
