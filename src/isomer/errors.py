@@ -85,15 +85,9 @@ class MissingPackageError(InputError, ImportError):
 
 
 def require(what: str, extra: str, *packages: str) -> None:
-    """Check that packages are installed, without importing them.
+    """Raise MissingPackageError unless some packages can be imported, without importing them.
 
-    Args:
-        what: Function or command that needs them, for the message.
-        extra: Extra of Isomer that installs them.
-        packages: Names that they are imported by.
-
-    Raises:
-        MissingPackageError: One is not installed.
+    Its message names `what` needs them, and the `extra` of Isomer that installs them.
     """
     for package in packages:
         if find_spec(package) is None:

@@ -197,11 +197,6 @@ def _add_verbosity(parser: argparse.ArgumentParser) -> None:
     group.add_argument("-v", "--verbose", action="store_true", help="print debug messages")
 
 
-def _read_setting(command: str, name: str) -> tuple[str, ...]:
-    """Return a constant of a command's module, if it has one. `getattr` would also find those of earlier releases."""
-    return tuple(vars(import_module(f"isomer.cli.{command}")).get(name, ()))
-
-
 def _parse(name: str, words: Sequence[str]) -> argparse.Namespace:
     """Parse a command line; errors suggest the command or option that may be meant."""
     if name and name not in _COMMANDS:
@@ -212,7 +207,7 @@ def _parse(name: str, words: Sequence[str]) -> argparse.Namespace:
         parser.print_help(sys.stderr)
         parser.exit(2)
     if name and not {"-h", "--help", "--help-all"} & set(words):
-        needs = _read_setting(name, "NEEDS")
+        needs = getattr(import_module(f"isomer.cli.{name}"), "NEEDS", ())
         if needs:
             require(f"isomer {name}", *needs)
     arguments, unknown = parser.parse_known_args(words)
@@ -228,7 +223,7 @@ def _parse(name: str, words: Sequence[str]) -> argparse.Namespace:
 
 def _check_pipes(name: str, arguments: argparse.Namespace) -> bool:
     """Refuse pipes that a command would take for files; return whether its output is standard output."""
-    allowed = _read_setting(name, "PIPES")
+    allowed = getattr(import_module(f"isomer.cli.{name}"), "PIPES", ())
     is_piped = False
     for key, path in vars(arguments).items():
         is_output = key in _OUTPUTS and isinstance(path, Path)

@@ -100,13 +100,9 @@ class VideoKeywords(SegmenterKeywords, LayerKeywords, total=False):
 
 
 def read_keywords(function: str, keywords: Mapping[str, Any], known: type, **others: Any) -> VideoOptions:
-    """Return the options of a call.
+    """Return the options of a call of the named function; `known` is the `TypedDict` of the keywords that it takes.
 
-    Args:
-        function: Name of the called function.
-        keywords: Its keywords.
-        known: The `TypedDict` of those that it takes.
-        **others: Options that it takes as arguments of its own.
+    `others` are the options that it takes as arguments of its own.
 
     Raises:
         TypeError: It does not take a keyword.
@@ -125,8 +121,7 @@ def read_keywords(function: str, keywords: Mapping[str, Any], known: type, **oth
 def show_keywords(known: type) -> Callable[[_Function], _Function]:
     """Return a decorator that spells out `**options` of a function or a class, for `help` and notebooks.
 
-    Args:
-        known: The `TypedDict` of the keywords. Their descriptions replace the docstring's line `**options: ...`.
+    The descriptions of the keywords in the `TypedDict` `known` replace the docstring's line `**options: ...`.
     """
 
     def decorate(target: _Function) -> _Function:

@@ -22,7 +22,7 @@ from isomer.system.addresses import describe_address
 _T = TypeVar("_T")
 
 _ADDRESS = re.compile("[a-z][a-z0-9+.-]+:/", re.IGNORECASE)  # a `Path` has lost the second slash
-_ATTEMPTS = 10  # to create a folder and something in it, while other processes remove it
+_ATTEMPTS = 10  # to create a folder and a lock in it, while other processes remove it
 _MAX_NAME = 200  # bytes of a file name that leave room for the additions of its hidden names; file systems allow 255
 _PAUSES = (0.001, 0.004, 0.015, 0.06, 0.25, 1)  # seconds between the attempts at a file that is open elsewhere
 _IN_USE = (5, 32)  # error codes of Windows for replacing an open file
@@ -55,21 +55,6 @@ def create_folder(folder: Path) -> Iterator[None]:
             for path in created:
                 path.rmdir()
         raise
-
-
-def _create_in(folder: Path, create: Callable[[], _T], resources: ExitStack) -> _T:
-    """Create a folder as `create_folder` does, and something in it.
-
-    Between the two steps, another process can undo its own output and remove the empty folder; then both are repeated.
-    """
-    for attempt in range(1, _ATTEMPTS + 1):
-        try:
-            resources.enter_context(create_folder(folder))
-            return create()
-        except FileNotFoundError:
-            if attempt == _ATTEMPTS:
-                raise
-    raise AssertionError
 
 
 def retry_while_open(action: Callable[[], _T]) -> _T:
@@ -121,7 +106,14 @@ def lock_file(path: Path) -> AbstractContextManager[bool]:
 def _hold(lock: Path) -> Iterator[bool]:
     """Create and lock a file, and remove it at the end; yield False if another process has locked it."""
     with ExitStack() as stack:
-        file = _create_in(lock.parent, lambda: _open_locked(lock), stack)
+        for attempt in range(1, _ATTEMPTS + 1):
+            try:
+                stack.enter_context(create_folder(lock.parent))
+                file = _open_locked(lock)
+                break
+            except FileNotFoundError:  # another process has undone its own output, and removed the empty folder
+                if attempt == _ATTEMPTS:
+                    raise
         if file is not None:
             stack.callback(_release, lock, file)
         yield file is not None

@@ -29,10 +29,7 @@ def show_progress(is_shown: bool = True) -> Iterator[None]:
 class Progress:
     """Context manager that shows how many of some equal items are done, such as the videos of a batch.
 
-    Args:
-        total: Number of items; None if it is unknown.
-        unit: Name of an item, such as "video".
-        shown: Whether to show the progress.
+    `total` is None if their number is unknown. `unit` is the name of an item, such as "video".
     """
 
     def __init__(self, total: int | None, unit: str, *, shown: bool = True) -> None:
