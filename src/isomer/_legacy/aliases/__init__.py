@@ -31,16 +31,7 @@ def install() -> None:
 
 
 def find_name(module: str, name: str, names: Mapping[str, Mapping[str, Replacement]] = NAMES) -> Any:
-    """Return the replacement of an old name in a module.
-
-    Args:
-        module: Full name of the module.
-        name: The old name.
-        names: Table like `tables.NAMES`.
-
-    Raises:
-        AttributeError: The name is unknown.
-    """
+    """Return the replacement of an old name in a module, with a warning; raises AttributeError for an unknown one."""
     replacement = names.get(module, {}).get(name)
     if replacement is None:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
@@ -62,11 +53,7 @@ class AliasFinder:
     """Import finder for old modules, which also adds old names to today's modules.
 
     It has to be the first finder, because Python would import the remaining folder of a renamed package as an empty
-    one.
-
-    Args:
-        modules: Table like `tables.MODULES`.
-        names: Table like `tables.NAMES`.
+    one. Its arguments are tables like `MODULES` and `NAMES`.
     """
 
     def __init__(self, modules: Mapping[str, str], names: Mapping[str, Mapping[str, Replacement]]) -> None:

@@ -1,4 +1,4 @@
-"""What only earlier releases had in `isomer.pipeline`, `Segmenter` and `Session`."""
+"""What only earlier releases had in `isomer.pipeline`, `Segmenter` and `Session`, and the maps of a `Stream`."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from isomer.editing.session import Session
     from isomer.pipeline import Segmenter
     from isomer.stream.checked_frames import CheckedFrames, Frames
+    from isomer.stream.stream import Stream
 
 _Item = TypeVar("_Item")
 _Converted = TypeVar("_Converted")
@@ -37,6 +38,14 @@ class Prediction(NamedTuple):
     frame: Frame
     probability: Probability
     flow: Flow | None
+
+
+class Found(NamedTuple):
+    """The same, with the field names of 0.2.0."""
+
+    frame: Frame
+    probability: Probability
+    step: Flow | None
 
 
 class StoredMaps(NamedTuple):
@@ -61,8 +70,15 @@ def predict_stored_maps(
     segmenter: Segmenter, frames: Frames, *, flow: bool = True, bystanders: bool = True
 ) -> Generator[StoredMaps, None, None]:
     """Yield the maps of a video as results store them."""
-    stream = segmenter._stream.draw_maps(frames, MapTask(has_objects=bystanders, has_flow=flow))
-    return _convert(lambda maps: StoredMaps(maps.frame, maps.values, maps.main_values, maps.flow), stream)
+    return draw_stored_maps(segmenter._stream, frames, flow=flow, bystanders=bystanders)
+
+
+def draw_stored_maps(
+    stream: Stream, frames: Frames, *, flow: bool = True, bystanders: bool = True
+) -> Generator[StoredMaps, None, None]:
+    """Do the same with a stream."""
+    drawn = stream.draw_maps(frames, MapTask(has_objects=bystanders, has_flow=flow))
+    return _convert(lambda maps: StoredMaps(maps.frame, maps.values, maps.main_values, maps.flow), drawn)
 
 
 def predict_maps(segmenter: Segmenter, frames: Frames, *, flow: bool = True) -> Generator[Prediction, None, None]:
@@ -71,6 +87,11 @@ def predict_maps(segmenter: Segmenter, frames: Frames, *, flow: bool = True) -> 
         return _read_maps(segmenter, segmenter._check(frames), flow)
     stream = predict_stored_maps(segmenter, frames, flow=flow)
     return _convert(StoredMaps.to_prediction, stream)
+
+
+def find(segmenter: Segmenter, frames: Frames, *, steps: bool = True) -> Generator[Found, None, None]:
+    """Do the same, with the names of 0.2.0."""
+    return _convert(Found._make, predict_maps(segmenter, frames, flow=steps))
 
 
 def segment_to_results(

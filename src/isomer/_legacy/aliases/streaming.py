@@ -1,15 +1,13 @@
-"""Methods that only releases up to 0.6.0 had in `Segmenter`, `Stream` and `Shot`."""
+"""Methods that only releases up to 0.6.0 had in `Stream` and `Shot`."""
 
 from __future__ import annotations
 
 from collections.abc import Generator, Iterator
 from copy import copy
 from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from isomer._legacy.aliases.functions import interpolate
-from isomer._legacy.aliases.pipeline import StoredMaps, _convert, predict_maps
-from isomer.flow import Flow
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import MAP_SIZE
@@ -17,8 +15,7 @@ from isomer.flow.key_frames import MAX_KEY_DISTANCE
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability, iou
-from isomer.media import Frame, SegmentedFrame
-from isomer.pipeline import Segmenter
+from isomer.media import SegmentedFrame
 from isomer.stream.loop import MapTask
 from isomer.stream.stream import Stream
 
@@ -28,32 +25,11 @@ if TYPE_CHECKING:
 _MIN_AGREEMENT = 0.8  # IoU of two maps in the middle between their frames, below which the flow has lost the object
 
 
-class Found(NamedTuple):
-    """A frame with its probability map, float32 [h, w], and the flow to the frame before."""
-
-    frame: Frame
-    probability: Probability
-    step: Flow | None
-
-
-def find(segmenter: Segmenter, frames: Frames, *, steps: bool = True) -> Generator[Found, None, None]:
-    """Yield the probability maps before they are resized and, with `steps`, the flow to the frame before."""
-    return _convert(Found._make, predict_maps(segmenter, frames, flow=steps))
-
-
 def follow(
     stream: Stream, frames: Frames, object_threshold: float | None = None
 ) -> Generator[SegmentedFrame, None, None]:
     """Yield the segmented frames without delay, with the newest result of the networks."""
     return stream.segment(frames, object_threshold, MapTask(is_live=True))
-
-
-def predict_stored_maps(
-    stream: Stream, frames: Frames, *, flow: bool = True, bystanders: bool = True
-) -> Generator[StoredMaps, None, None]:
-    """Yield the maps of a video as results store them."""
-    drawn = stream.draw_maps(frames, MapTask(has_objects=bystanders, has_flow=flow))
-    return _convert(lambda maps: StoredMaps(maps.frame, maps.values, maps.main_values, maps.flow), drawn)
 
 
 def without_crop(stream: Stream) -> Stream:

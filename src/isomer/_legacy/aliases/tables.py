@@ -590,14 +590,11 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "detect_to_results": (f"{_PIPELINE}:detect_to_results", "isomer.pipeline.create_results"),
         "segment_to_results": (f"{_PIPELINE}:segment_to_results", "isomer.pipeline.create_results"),
     },
-    "isomer.pipeline.projects": {
-        "FIXED_OPTIONS": "isomer.pipeline.projects:FIXED_OPTIONS",
-        "fingerprint": "isomer.results.project_video:fingerprint",
-    },
+    "isomer.pipeline.projects": {"fingerprint": "isomer.results.project_video:fingerprint"},
     "isomer.pipeline.segmenter": {
-        "Found": f"{_STREAMING}:Found",
+        "Found": f"{_PIPELINE}:Found",
         "Probability": "isomer.masks:Probability",
-        "Segmenter.find": (f"{_STREAMING}:find", "segmenter(frames)"),
+        "Segmenter.find": (f"{_PIPELINE}:find", "segmenter(frames)"),
         "Segmenter.inputs": "network_inputs",
         "Segmenter.predict": (f"{_PIPELINE}:predict", "segmenter(frames)"),
         "Segmenter.predict_maps": (f"{_PIPELINE}:predict_maps", "segmenter(frames)"),
@@ -728,7 +725,7 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     "isomer.stream.map_memory": {"Memory": "isomer.stream.map_memory:MapMemory"},
     "isomer.stream.stream": {
         "Stream.follow": (f"{_STREAMING}:follow", "segment"),
-        "Stream.predict_maps": (f"{_STREAMING}:predict_stored_maps", "draw_maps"),
+        "Stream.predict_maps": (f"{_PIPELINE}:draw_stored_maps", "draw_maps"),
         "Stream.without_crop": (f"{_STREAMING}:without_crop", "Stream(options)"),
     },
     "isomer.synthetic.clip": {"SceneFrames": "isomer.synthetic.clip:SceneSource"},
