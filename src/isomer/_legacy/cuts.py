@@ -19,16 +19,16 @@ _AnyFrame = TypeVar("_AnyFrame", bound=Frame)
 _CUT_DISTANCE = 0.2  # Bhattacharyya distance between the color histograms of two frames above which there is a cut
 
 
-def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _AnyFrame]]:
-    """Yield (shot, position, frame) for every frame; a new shot starts at every cut."""
+def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, _AnyFrame]]:
+    """Yield each frame after the number of its shot; a new shot starts at every cut."""
     shot = 0
     previous = None
-    for position, frame in enumerate(frames):
+    for frame in frames:
         histogram = _compute_histogram(frame.image)
         if previous is not None and cv2.compareHist(previous, histogram, cv2.HISTCMP_BHATTACHARYYA) > _CUT_DISTANCE:
             shot += 1
         previous = histogram
-        yield shot, position, frame
+        yield shot, frame
 
 
 def _compute_histogram(image: NDArray[np.uint8]) -> NDArray[np.float32]:
@@ -44,7 +44,7 @@ def add_backward_flow(frames: Iterable[_AnyFrame]) -> Iterator[tuple[_AnyFrame, 
     dis = DISFlow("medium", short_side=256, refinements=0, stride=4)
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
         previous = None
-        for *_, frame in shot:
+        for _, frame in shot:
             gray = dis.to_gray(frame.decoded)
             yield frame, None if previous is None else dis.estimate_gray(gray, previous)
             previous = gray

@@ -48,13 +48,9 @@ def find_added_objects(before: LabelMap, after: LabelMap) -> dict[int, Mask]:
 
 
 class AddedObject:
-    """An object that is known in one frame of a shot.
+    """An object whose mask, of any size, is known in the frame at one position of a shot.
 
-    Args:
-        shot: Frames of the shot.
-        keys: Features of its key frames, by position.
-        position: Position of the corrected frame.
-        mask: Mask of the object there, of any size.
+    `keys` are the features of the shot's key frames, by position.
     """
 
     def __init__(self, shot: Sequence[ShotFrame], keys: Mapping[int, Keys], position: int, mask: Mask) -> None:

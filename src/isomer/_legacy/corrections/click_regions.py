@@ -36,7 +36,7 @@ def remove_clicked_regions(
     threshold: float,
     remove: Iterable[Point],
     is_other: Callable[[NDArray[np.bool_]], bool],
-    added: Collection[Point] = (),
+    added: Collection[Point],
 ) -> Probability:
     """Remove clicked regions if they are other objects: by `is_other`, or because the click is in their middle.
 
@@ -66,12 +66,12 @@ def limit_change(after: Probability, before: Probability, threshold: float, clic
     some, and all of them are connected with the click.
     """
     limited = before
-    for (row, column), point in _with_cells(clicks.add, before.shape):
+    for (row, column), point in zip(find_cells(clicks.add, before.shape), clicks.add, strict=True):
         regions, _ = find_regions(after >= threshold)
         change = np.where(_with_border(regions == regions[row, column]), np.maximum(after - limited, 0), 0)
         size = _find_distance(limited >= threshold, row, column)
         limited = limited + _draw_window(point, before.shape, size, *_ADDED_REACH) * change
-    for (row, column), point in _with_cells(clicks.remove, before.shape):
+    for (row, column), point in zip(find_cells(clicks.remove, before.shape), clicks.remove, strict=True):
         mask = limited >= threshold
         regions, areas = find_regions(mask)
         removed, _ = find_regions(mask & (after < threshold))
@@ -83,11 +83,6 @@ def limit_change(after: Probability, before: Probability, threshold: float, clic
             reduced = limited + _draw_window(point, before.shape, 0, 1, 2) * change  # the main object stays
         limited = reduced
     return np.asarray(limited, np.float32)
-
-
-def _with_cells(points: Iterable[Point], shape: tuple[int, int]) -> Iterator[tuple[tuple[int, int], Point]]:
-    points = list(points)
-    return zip(find_cells(points, shape), points, strict=True)
 
 
 def _with_border(region: NDArray[np.bool_]) -> NDArray[np.bool_]:

@@ -81,7 +81,7 @@ def apply_fading_corrections(
 def _read_scenes(frames: Iterable[Frame], positions: Mapping[int, int]) -> dict[int, _Scene]:
     """Return scenes by position; `positions` has those of the needed frames by index."""
     scenes = {}
-    for shot, _, frame in split_into_shots(frames):
+    for shot, frame in split_into_shots(frames):
         if frame.index in positions:
             height, width = label_shape(frame)
             image = resize_image(frame.image, (width, height))

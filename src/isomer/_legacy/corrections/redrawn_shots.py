@@ -71,7 +71,7 @@ class ShotRedrawer:
         self._max_size = network_size(width, height, 2 * _SIZE, 2)  # of images that wait on disk
         self._shape = network_size(width, height, _SIZE, 2)[::-1]
         frames = (frame for _, frame in self._read(find_affected_frames([position], len(times))))
-        shots = {self._positions[frame.index]: shot for shot, _, frame in split_into_shots(frames)}
+        shots = {self._positions[frame.index]: shot for shot, frame in split_into_shots(frames)}
         self._shot = [n for n, shot in shots.items() if shot == shots[position]]
 
     def redraw(self, ids: Collection[int], corrections: Iterable[Correction], *, is_added: bool) -> bool:

@@ -56,14 +56,10 @@ def remove_remainders(
     *,
     is_corrected: bool,
 ) -> Probability:
-    """Reduce the probability of regions of which a change has left little.
+    """Return the probability after a change, reduced in the regions of which the change has left little.
 
-    Args:
-        after: Probability after the change.
-        before: Probability before it, which has the regions.
-        labels: Object IDs before it, uint8 [h, w], which tell objects that touch apart.
-        threshold: Minimum probability of an object.
-        is_corrected: Whether a user has corrected this frame.
+    `labels` are the object IDs before it, uint8 [h, w], which tell objects that touch apart. `is_corrected` says
+    whether a user has corrected this frame.
     """
     regions, areas = find_regions(before >= threshold, labels)
     remaining = np.bincount(regions[after >= threshold], minlength=len(areas))

@@ -58,14 +58,7 @@ class _KeyFrame(NamedTuple):
 
 
 class ShotCorrector:
-    """Corrects some frames of a shot, then the others accordingly.
-
-    Args:
-        shot: Frames of the shot.
-        maps: Probability maps of the video times 255.
-        labels: Label maps of the video.
-        threshold: Minimum probability of an object.
-    """
+    """Corrects some frames of a shot, then the others accordingly; `maps` (times 255) and `labels` are the video's."""
 
     def __init__(self, shot: Shot, maps: MapSequence, labels: MapSequence, threshold: float) -> None:
         self._shot, self._keys, self._features = shot

@@ -111,7 +111,7 @@ class ShotReader:
         """Yield frames with their positions, each once it is known whether a cut follows."""
         positions = {times[position].index: position for position in wanted}
         frames = (frame for frame in self.read_frames(sorted(wanted)) if frame.index in positions)
-        numbered = ((shot, positions[frame.index], frame) for shot, _, frame in split_into_shots(frames))
+        numbered = ((shot, positions[frame.index], frame) for shot, frame in split_into_shots(frames))
         shot, position, frame = next(numbered)
         for following in numbered:
             if following[:2] == (shot + 1, position + 1):

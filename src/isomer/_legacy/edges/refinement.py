@@ -90,11 +90,7 @@ def _solve(guide: GuidedFilter, target: Plane, weight: Plane) -> Plane:
     """Return the map that is closest both to a function of color around every pixel and to a target.
 
     It minimizes a (a - filter(a)) + weight (a - target)^2, summed over the pixels, with conjugate gradients.
-
-    Args:
-        guide: Filter with the colors.
-        target: Target, float32 [h, w] in [0, 1]; the first estimate.
-        weight: Weight of the target, float32 [h, w].
+    `target` is the first estimate, float32 [h, w] in [0, 1]; `weight` is float32 [h, w].
     """
     scale = 1 / (1 + weight)
     solution = target

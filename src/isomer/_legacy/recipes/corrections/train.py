@@ -52,13 +52,7 @@ def list_frames(video: VideoSequence) -> list[tuple[Path, Path]]:
 
 
 class ClickTraining:
-    """Computes the loss of the network after simulated clicks.
-
-    Args:
-        network: The network, whose inputs are initialized from samples.
-        sampler: Source of the samples.
-        generator: Random number generator.
-    """
+    """Computes the loss of a network after simulated clicks; first it fits the network's input layers to samples."""
 
     def __init__(self, network: CorrectionNetwork, sampler: ViewSampler, generator: np.random.Generator) -> None:
         self._network, self._sampler, self._generator = network, sampler, generator
