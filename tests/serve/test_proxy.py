@@ -10,7 +10,6 @@ import threading
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from http.client import HTTPConnection, parse_headers
-from ipaddress import ip_network
 from pathlib import Path
 from socketserver import StreamRequestHandler, TCPServer
 
@@ -67,7 +66,7 @@ def fetch(url: str, data: bytes | None = None, **headers: str) -> tuple[int, str
 
 @pytest.mark.parametrize("stripped_prefix", [b"/isomer", b""], ids=["taken off", "passed on"])
 def test_page_and_api_work_under_a_root_path(stripped_prefix: bytes, queue: JobQueue, clip: Path) -> None:
-    app = create_app(queue, root_path="/isomer", proxies=[ip_network(address) for address in LOOPBACK])
+    app = create_app(queue, ServerOptions(root_path="/isomer", forwarded_allow_ips=LOOPBACK))
     with serve_app(app) as server_address, reverse_proxy(server_address, stripped_prefix, b"") as proxy_url:
         page = f"{proxy_url}/isomer/"
         _, text, _ = fetch(page)
@@ -102,7 +101,7 @@ def test_the_client_address_comes_only_from_a_trusted_proxy(
     proxies: tuple[str, ...], forwarded_for: bytes, client: str, queue: JobQueue, caplog: pytest.LogCaptureFixture
 ) -> None:
     caplog.set_level(logging.INFO, "isomer")
-    app = create_app(queue, names=["videos.example"], proxies=[ip_network(address) for address in proxies])
+    app = create_app(queue, ServerOptions(name=["videos.example"], forwarded_allow_ips=proxies))
     with serve_app(app) as server_address, reverse_proxy(server_address, b"", PUBLIC % forwarded_for) as proxy_url:
         assert fetch(f"{proxy_url}/v1/jobs/x")[0] == 404
     (line,) = (line for line in caplog.messages if line.startswith("request "))
@@ -111,23 +110,21 @@ def test_the_client_address_comes_only_from_a_trusted_proxy(
 
 @pytest.mark.parametrize("is_trusted", [True, False])
 def test_the_forwarded_host_is_a_valid_origin_only_from_a_trusted_proxy(is_trusted: bool, queue: JobQueue) -> None:
-    app = create_app(
-        queue, is_local=False, proxies=[ip_network(address) for address in (LOOPBACK if is_trusted else ())]
-    )
+    app = create_app(queue, ServerOptions(host="videos.example", forwarded_allow_ips=LOOPBACK if is_trusted else ()))
     with serve_app(app) as server_address, reverse_proxy(server_address, b"", PUBLIC % b"198.51.100.7") as proxy_url:
         assert fetch(f"{proxy_url}/v1/jobs/x", origin="https://videos.example")[0] == (404 if is_trusted else 403)
         assert fetch(f"{proxy_url}/v1/jobs/x", origin="https://evil.example")[0] == 403
 
 
 def test_redirections_lead_to_the_proxy(queue: JobQueue) -> None:
-    app = create_app(queue, root_path="/isomer", proxies=[ip_network(address) for address in LOOPBACK])
+    app = create_app(queue, ServerOptions(root_path="/isomer", forwarded_allow_ips=LOOPBACK))
     with serve_app(app) as server_address, reverse_proxy(server_address, b"", PUBLIC % b"198.51.100.7") as proxy_url:
         status, _, headers = fetch(f"{proxy_url}/isomer")
     assert (status // 100, headers["location"]) == (3, "https://videos.example/isomer/")
 
 
 def test_a_forwarded_host_must_be_an_allowed_name(queue: JobQueue) -> None:
-    app = create_app(queue, proxies=[ip_network(address) for address in LOOPBACK])
+    app = create_app(queue, ServerOptions(forwarded_allow_ips=LOOPBACK))
     with serve_app(app) as server_address, reverse_proxy(server_address, b"", PUBLIC % b"198.51.100.7") as proxy_url:
         assert fetch(f"{proxy_url}/v1/jobs/x")[0] == 403
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
 
@@ -23,7 +23,8 @@ from isomer.serve.correction_routes import create_correction_router
 from isomer.serve.guard import RateLimit, guard
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import create_job_router
-from isomer.serve.proxy import Network, ProxyMiddleware
+from isomer.serve.options import ServerOptions
+from isomer.serve.proxy import ProxyMiddleware
 from isomer.serve.query import refuse_unknown_parameters
 from isomer.serve.result_routes import create_result_router
 from isomer.weights import NETWORKS
@@ -88,19 +89,11 @@ class FontList(BaseModel):
 
 
 def create_app(
-    queue: JobQueue,
-    *,
-    token: str | None = None,
-    is_local: bool = True,
-    names: Sequence[str] = (),
-    root_path: str = "",
-    proxies: Sequence[Network] = (),
-    lists_jobs: bool = False,
+    queue: JobQueue, server: ServerOptions | None = None, *, token: str | None = None, lists_jobs: bool = False
 ) -> FastAPI:
-    """Create the application, with which the queue starts and stops; see `isomer.serve.server.serve`.
-
-    With `is_local` it answers only to `names` and those of this machine, which keeps other web pages from reaching it.
-    """
+    """Create the application, with which the queue starts and stops; see `isomer.serve.server.serve`."""
+    server = server or ServerOptions()
+    root_path = server.root_path.rstrip("/")
 
     @asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
@@ -119,21 +112,19 @@ def create_app(
         openapi_url=None,  # pages of other sites could read FastAPI's own route
     )
     app.add_middleware(AnswerMiddleware, metrics=queue.metrics)
-    app.add_middleware(ProxyMiddleware, root_path=root_path, proxies=proxies)
+    app.add_middleware(ProxyMiddleware, root_path=root_path, proxies=server.forwarded_allow_ips)
     add_error_handlers(app)
     bearer = HTTPBearer(auto_error=False, description="Only if the server has a token.")
     rate = RateLimit(queue.limits.requests_per_minute)  # first, so that it also slows down guessing the token
-    checks = rate.check, bearer, guard(token, is_local, names), refuse_unknown_parameters
-    guarded = APIRouter(
-        dependencies=[Depends(check) for check in checks],
-        responses=describe_errors({"default": "refused"}),
-    )
+    checks = rate.check, bearer, guard(token, server), refuse_unknown_parameters
+    dependencies = [Depends(check) for check in checks]
+    guarded = APIRouter(dependencies=dependencies, responses=describe_errors({"default": "refused"}))
     guarded.include_router(create_job_router(queue, root_path, lists_jobs))
     guarded.include_router(create_correction_router(queue))
     guarded.include_router(create_result_router(queue))
     guarded.include_router(_create_service_router(queue, lists_jobs))
     app.include_router(guarded)
-    app.include_router(_create_open_router(app, queue, guard(None, is_local, names)))
+    app.include_router(_create_open_router(app, queue, guard(None, server)))
     app.mount("/", _Page(app))
     return app
 

@@ -6,16 +6,21 @@ import hmac
 import math
 import time
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from urllib.parse import SplitResult, urlsplit
 
 from fastapi import HTTPException, Request, status
 
+from isomer.serve.options import ServerOptions
+
 LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 
-def guard(token: str | None, is_local: bool, names: Sequence[str]) -> Callable[[Request], None]:
-    """Return a dependency that refuses requests with 401 or 403; see `isomer.serve.server.serve`."""
+def guard(token: str | None, server: ServerOptions) -> Callable[[Request], None]:
+    """Return a dependency that refuses requests with 401 or 403.
+
+    On loopback, only the server's own host names are accepted, which keeps other web pages from reaching it.
+    """
 
     def check(request: Request) -> None:
         if token is not None:
@@ -23,11 +28,11 @@ def guard(token: str | None, is_local: bool, names: Sequence[str]) -> Callable[[
             if scheme.lower() != "bearer" or not hmac.compare_digest(sent.strip().encode(), token.encode()):
                 raise HTTPException(status.HTTP_401_UNAUTHORIZED, "a token is needed", {"WWW-Authenticate": "Bearer"})
         host = request.headers.get("host", "")
-        if is_local and _split(f"//{host}").hostname not in (*LOOPBACK, *names):
+        if server.host in LOOPBACK and _split(f"//{host}").hostname not in (*LOOPBACK, *server.name):
             raise HTTPException(status.HTTP_403_FORBIDDEN, "not a host name of this server; add it with --name")
         # Pages of other sites can send forms to a server on this machine; browsers add their origin.
         origin = _split(request.headers.get("origin", f"//{host}"))
-        if origin.netloc != host and origin.hostname not in names:
+        if origin.netloc != host and origin.hostname not in server.name:
             raise HTTPException(status.HTTP_403_FORBIDDEN, "requests from pages of other sites are refused")
 
     return check

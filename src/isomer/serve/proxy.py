@@ -12,8 +12,6 @@ from collections.abc import Sequence
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
-
 
 class ProxyMiddleware:
     """Sets client, scheme and host of a request to those that a proxy forwards, and its path to that of the server.
@@ -22,13 +20,13 @@ class ProxyMiddleware:
         app: Application to wrap.
         root_path: Path below which a proxy publishes the server, such as `/isomer`, or nothing. The proxy may remove it
             from the paths of requests.
-        proxies: Proxies whose X-Forwarded-For, X-Forwarded-Proto and X-Forwarded-Host are trusted.
+        proxies: Addresses or networks whose X-Forwarded-For, X-Forwarded-Proto and X-Forwarded-Host are trusted.
     """
 
-    def __init__(self, app: ASGIApp, root_path: str, proxies: Sequence[Network]) -> None:
+    def __init__(self, app: ASGIApp, root_path: str, proxies: Sequence[str]) -> None:
         self._app = app
         self._root_path = root_path
-        self._proxies = proxies
+        self._proxies = [ipaddress.ip_network(text) for text in proxies]
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer a request."""

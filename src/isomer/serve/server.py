@@ -12,7 +12,6 @@ import warnings
 import webbrowser
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from ipaddress import ip_network
 from pathlib import Path
 
 from isomer.errors import InputError, reason, require
@@ -56,20 +55,11 @@ def serve(
     from isomer.serve.job_queue import JobQueue
 
     host = server.host
-    is_local = host in LOOPBACK
-    if not is_local and token is None:
+    if host not in LOOPBACK and token is None:
         warnings.warn(f"{host}: others on the network may use this server; give it a token", stacklevel=2)
     with _bound(host, server.port) as bound:
         queue = JobQueue(folder, limits, options)
-        app = create_app(
-            queue,
-            token=token,
-            is_local=is_local,
-            names=server.name,
-            root_path=server.root_path.rstrip("/"),
-            proxies=[ip_network(text) for text in server.forwarded_allow_ips],
-            lists_jobs=lists_jobs,
-        )
+        app = create_app(queue, server, token=token, lists_jobs=lists_jobs)
         config = create_config(app, limits.connections)
         url = f"http://{f'[{host}]' if ':' in host else host}:{bound.getsockname()[1]}"
 
