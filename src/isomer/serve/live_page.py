@@ -20,10 +20,10 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.errors import InputError, reason
 from isomer.media import OutputFormat, RenderOptions, SegmentedFrame
 from isomer.media.writing.cover import NeighborCover
 from isomer.media.writing.rendering import render_mask, render_overlay, render_probabilities
+from isomer.serve.ports import report_port_errors
 
 _HOST = "127.0.0.1"
 _FOLDER = Path(__file__).with_name("live")
@@ -65,10 +65,8 @@ class LivePage:
         self._frame: SegmentedFrame | None = None
         self._rendered: tuple[int, NDArray[np.uint8]] | None = None
         self._changed, self._rendering = Condition(), Lock()
-        try:
+        with report_port_errors(_HOST, port):
             self._server = _Server((_HOST, port), partial(_Handler, self))
-        except OSError as error:
-            raise InputError(f"{_HOST}, port {port}: cannot be bound ({reason(error)}); choose another") from error
         self.url = f"http://{_HOST}:{self._server.server_address[1]}"
         Thread(target=self._server.serve_forever, args=(_POLL_SECONDS,), name="isomer-page", daemon=True).start()
 

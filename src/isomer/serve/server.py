@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-import os
 import signal
-import socket
 import sys
 import threading
 import warnings
 import webbrowser
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from pathlib import Path
 
-from isomer.errors import InputError, reason, require
+from isomer.errors import InputError, require
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits, ServerOptions
+from isomer.serve.ports import bind_port, report_port_errors
 
 _PACKAGES = ("fastapi", "uvicorn", "python_multipart", "prometheus_client")
 
@@ -57,7 +55,7 @@ def serve(
     host = server.host
     if host not in LOOPBACK and token is None:
         warnings.warn(f"{host}: others on the network may use this server; give it a token", stacklevel=2)
-    with _bound(host, server.port) as bound:
+    with bind_port(host, server.port) as bound:
         queue = JobQueue(folder, limits, options)
         app = create_app(queue, server, token=token, lists_jobs=lists_jobs)
         config = create_config(app, limits.connections)
@@ -66,7 +64,7 @@ def serve(
         async def run() -> None:
             try:
                 await queue.load()
-                with _refusal(host, server.port):
+                with report_port_errors(host, server.port):
                     bound.listen()  # not before: who connected would wait for the model, and health checks time out
             except InputError:
                 await queue.stop()
@@ -83,26 +81,3 @@ def serve(
                 asyncio.run(run())
         finally:
             signal.signal(signal.SIGTERM, handler or signal.SIG_DFL)
-
-
-@contextmanager
-def _bound(host: str, port: int) -> Iterator[socket.socket]:
-    """Bind a port without listening on it yet."""
-    family = socket.AF_INET6 if ":" in host else socket.AF_INET
-    with socket.socket(family) as bound:
-        if os.name == "posix":  # elsewhere it would let others have the port as well
-            bound.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        if family == socket.AF_INET6:
-            bound.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
-        with _refusal(host, port):
-            bound.bind((host, port))
-        yield bound
-
-
-@contextmanager
-def _refusal(host: str, port: int) -> Iterator[None]:
-    """Turn errors of a port into one line."""
-    try:
-        yield
-    except OSError as error:
-        raise InputError(f"{host}, port {port}: cannot be bound ({reason(error)}); choose another") from error
