@@ -33,7 +33,7 @@ from isomer.results.job import job_results
 from isomer.serve import tasks
 from isomer.serve.options import Limits
 from isomer.serve.result_tasks import ResultRequest, write_result
-from isomer.serve.tasks import JobSummary
+from isomer.serve.tasks import JobFields
 from isomer.serve.worker_process import Report
 from isomer.stream.frame_maps import FrameMaps
 from isomer.stream.loop import MapTask
@@ -179,25 +179,25 @@ def open_color_session(*arguments: Any) -> Session:
     return open_session(*arguments)
 
 
-def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def quick(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     for frames_done in range(4):
         report(frames_done, 3)
-    return JobSummary(3, 96, 64, 25.0, None)
+    return {"frames_total": 3, "width": 96, "height": 64, "fps": 25.0}
 
 
-def noisy(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def noisy(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Store probability maps of noise, which hardly compress."""
     random = np.random.default_rng(0)
     segmenter = _Segmenter(lambda frame: random.integers(0, 256, frame.image.shape[:2], np.uint8))
     return tasks.segment(folder, options, limits, report, segmenter)
 
 
-def segment_bright(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def segment_bright(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels."""
     return tasks.segment(folder, options, limits, report, _Segmenter(_find_bright))
 
 
-def segment_in_bars(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def segment_in_bars(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Find the bars, and segment the red pixels."""
 
     class Segmenter(_Segmenter):
@@ -208,12 +208,12 @@ def segment_in_bars(folder: Path, options: VideoOptions, limits: Limits, report:
     return tasks.segment(folder, options, limits, report, segmenter)
 
 
-def with_bystanders(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def with_bystanders(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels; those in the right third are bystanders."""
     return tasks.segment(folder, options, limits, report, _Segmenter(_find_bright, has_bystanders=True))
 
 
-def held(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def held(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels of five frames, and of the others after `release`."""
 
     def predict(frame: Frame) -> Values:
@@ -224,7 +224,7 @@ def held(folder: Path, options: VideoOptions, limits: Limits, report: Report) ->
     return tasks.segment(folder, options, limits, report, _Segmenter(predict))
 
 
-def held_late(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def held_late(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels of 52 frames, and of the others after `release`; note the index of each."""
 
     def predict(frame: Frame) -> Values:
@@ -241,36 +241,36 @@ def _find_bright(frame: Frame) -> Values:
     return np.where(frame.image.max(2) > 150, 255, 0).astype(np.uint8)
 
 
-def endless(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def endless(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     report(0, None)
     (folder / "half-done").write_bytes(b"")
     time.sleep(600)
     raise AssertionError
 
 
-def dying_at_first(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def dying_at_first(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Take the process down, as a codec would, but only for the server's first job."""
     if len(list(folder.parent.glob("*/job.json"))) == 1:
         os._exit(9)
     return quick(folder, options, limits, report)
 
 
-def fail_with_quality(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def fail_with_quality(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Fail with a message that names the requested quality."""
     raise InputError(f"quality {options.quality}, size {options.preset_values.size}")
 
 
-def segment_with_names(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def segment_with_names(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels. With the detector each object is a kite, and the warning says which options ran."""
-    summary = segment_bright(folder, replace(options, names=False, commercial=False), limits, report)
+    fields = segment_bright(folder, replace(options, names=False, commercial=False), limits, report)
     results = Results.open(job_results(folder))
     if options.uses_detector or options.may_name:
         results.steps[0].objects = [replace(obj, name="kite") for obj in results.steps[0].objects]
         commit_step(results)
-    return replace(summary, warning=f"names={options.names} commercial={options.commercial}")
+    return fields | {"warning": f"names={options.names} commercial={options.commercial}"}
 
 
-def faulty(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobSummary:
+def faulty(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     raise ZeroDivisionError("a secret of the server")
 
 

@@ -42,7 +42,7 @@ class JobQueue:
         folder: Path,
         limits: Limits,
         options: VideoOptions,
-        segment: Callable[..., tasks.JobSummary] = tasks.segment,
+        segment: Callable[..., tasks.JobFields] = tasks.segment,
         open_session: edit_tasks.OpenSession = open_session,
     ) -> None:
         self.limits = limits
@@ -214,7 +214,7 @@ class JobQueue:
             options = job.complete(self.options)
             if not (folder / PROJECT_FILES).exists():  # which brings its masks and their terms
                 job.free_weights = options.has_free_weights
-            segmented: tasks.JobSummary = await self._segmenting.run(
+            fields = await self._segmenting.run(
                 folder,
                 self._task,
                 folder,
@@ -229,10 +229,7 @@ class JobQueue:
             log_event(logging.ERROR, "job", id=job.id, error=error.details)
             self.store.finish(job, JobState.failed, str(error))
         else:
-            job.frames_done = job.frames_total = segmented.frames
-            job.width, job.height, job.fps = segmented.width, segmented.height, segmented.fps
-            job.warning, job.progress = segmented.warning, 1.0
-            vars(job).update(segmented.restored)
+            vars(job).update(fields, frames_done=fields["frames_total"], progress=1.0)
             await asyncio.to_thread(self._tidy, job)
             self.store.finish(job, JobState.done)
 

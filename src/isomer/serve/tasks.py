@@ -18,7 +18,7 @@ from __future__ import annotations
 
 import itertools
 import warnings
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -45,17 +45,8 @@ from isomer.system.steps import WRITING, advance, plan
 
 _FONT_SIGNATURES = b"\0\1\0\0", b"OTTO", b"true", b"ttcf", b"wOFF", b"wOF2"
 
-
-@dataclass(frozen=True)
-class JobSummary:
-    """Properties of a segmented video."""
-
-    frames: int
-    width: int  # width of the frames in pixels
-    height: int  # height of the frames in pixels
-    fps: float  # frames per second
-    warning: str | None  # problems that did not stop the segmentation, one per line, or None
-    restored: dict[str, Any] = field(default_factory=dict)  # fields of the job that a project gives
+JobFields = dict[str, Any]
+"""New values for fields of a `Job`, by name."""
 
 
 def load(options: VideoOptions) -> None:
@@ -64,15 +55,14 @@ def load(options: VideoOptions) -> None:
         _load_stream(options)
 
 
-def check(folder: Path, limits: Limits) -> dict[str, Any]:
+def check(folder: Path, limits: Limits) -> JobFields:
     """Check the upload of a job, and return the fields of the job that its header and its project state."""
-    terms: dict[str, Any] = {}
+    terms: JobFields = {}
     if (folder / PROJECT_FILES).exists():
         stored = check_project(folder, limits)
         terms = {"commercial": stored.commercial, "free_weights": stored.commercial, "quality": stored.quality}
     source = check_upload(folder, limits)
-    width, height = source.size
-    return {"frames_total": source.count, "width": width, "height": height, "fps": float(source.fps), **terms}
+    return _describe_video(source, source.count) | terms
 
 
 def check_background(path: Path, limits: Limits) -> None:
@@ -94,7 +84,7 @@ def check_background(path: Path, limits: Limits) -> None:
 
 def segment(
     folder: Path, options: VideoOptions, limits: Limits, report: Report, stream: Stream | None = None
-) -> JobSummary:
+) -> JobFields:
     """Segment the upload of a job, and write its results and its preview."""
     if (folder / PROJECT_FILES).exists():
         return _restore(folder, options, limits)
@@ -119,13 +109,18 @@ def segment(
             frames = LimitedFrames(source, limits)
             with Store(frames, results, options, stream, point=point, folder=folder / WORK) as store:
                 store.fill(show)
-    return JobSummary(len(results), *source.size, float(source.fps), join_warnings(caught))
+    return _describe_video(source, len(results)) | {"warning": join_warnings(caught)}
 
 
-def _restore(folder: Path, options: VideoOptions, limits: Limits) -> JobSummary:
+def _restore(folder: Path, options: VideoOptions, limits: Limits) -> JobFields:
     """Take the results of a job from its project, and write its preview."""
     restored, source = import_project(folder, limits), open_upload(folder, limits, audio=options.audio)
-    return JobSummary(_write_preview(folder, source), *source.size, float(source.fps), None, restored)
+    return _describe_video(source, _write_preview(folder, source)) | restored
+
+
+def _describe_video(source: FrameSource, count: int | None) -> JobFields:
+    width, height = source.size
+    return {"frames_total": count, "width": width, "height": height, "fps": float(source.fps)}
 
 
 def upgrade(folder: Path, corrections: list[dict[str, Any]], threshold: float, limits: Limits) -> None:

@@ -692,11 +692,9 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
         "BehindProxy": "isomer.serve.proxy:ProxyMiddleware",
     },
     "isomer.serve.tasks": {
-        "Finished": "isomer.serve.tasks:JobSummary",
         "OBJECTS": "isomer.serve.result_tasks:OBJECTS",
         "PREVIEW": "isomer.serve.result_tasks:PREVIEW",
         "PROJECT": "isomer.serve.result_tasks:PROJECT",
-        "Segmented": "isomer.serve.tasks:JobSummary",
         "raw_bytes": "isomer.serve.result_tasks:count_pixel_bytes",
     },
     "isomer.serve.worker_process": {
