@@ -90,7 +90,7 @@ class CorrectionRequest(BaseModel):
 
 async def receive_correction(request: Request, limits: Limits) -> dict[str, Any]:
     """Return the correction in a request, as `Correction.from_dict` takes it unless it has a `brush`."""
-    content = await receive_bytes(request, _MAX_BYTES, limits.upload_seconds)
+    content = await receive_bytes(request, _MAX_BYTES, limits)
     try:
         correction = CorrectionRequest.model_validate_json(content)
     except ValidationError as error:

@@ -29,7 +29,7 @@ from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.serve.brush import paint_stroke
 from isomer.serve.options import Limits
-from isomer.serve.preview import encode_picture, load_refiner, preview_size, render_preview
+from isomer.serve.preview import encode_picture, preview_size, render_preview
 from isomer.serve.source import open_upload
 
 _T = TypeVar("_T")
@@ -145,7 +145,7 @@ def render_provisionally(job: EditedJob, position: int) -> bytes:
     frame, results = _correct_alone(job, position)
     source = open_upload(job.folder, job.limits)
     with results:
-        segmented = render_preview(frame, source, results.main_maps[0], load_refiner(), results.read_hair(0))
+        segmented = render_preview(frame, source, results.main_maps[0], results.read_hair(0))
         return encode_picture(segmented, source)
 
 

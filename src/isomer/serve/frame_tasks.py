@@ -30,7 +30,7 @@ from isomer.pipeline import read_results, select_maps
 from isomer.results import Results
 from isomer.results.job import job_results
 from isomer.serve.options import Limits
-from isomer.serve.preview import encode_picture, load_refiner, open_preview, preview_size, render_preview
+from isomer.serve.preview import encode_picture, open_preview, preview_size, render_preview
 from isomer.serve.source import open_upload, read_crop
 
 _THUMBNAIL_HEIGHT = 72  # pixels
@@ -39,9 +39,9 @@ _THUMBNAIL_HEIGHT = 72  # pixels
 def render_picture(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
     """Return a picture of the preview with the masks as they are now, JPEG."""
     source, results = open_upload(folder, limits), Results.open(job_results(folder))
-    values, refiner = select_maps(results, options)[position], load_refiner(options.edges)
+    values, hair = select_maps(results, options)[position], results.read_hair(position)
     [frame] = open_preview(folder).frames({position})
-    return encode_picture(render_preview(frame, source, values, refiner, results.read_hair(position)), source)
+    return encode_picture(render_preview(frame, source, values, hair, options.edges), source)
 
 
 def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:

@@ -155,7 +155,7 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
     )
     async def save_settings(job_id: str, request: Request) -> None:
         """Replace the `settings` of a job, in which a client can keep the choices of its user."""
-        content = await receive_bytes(request, _MAX_SETTINGS_BYTES, queue.limits.upload_seconds)
+        content = await receive_bytes(request, _MAX_SETTINGS_BYTES, queue.limits)
         try:
             settings = from_json(content, allow_inf_nan=False)
         except ValueError:

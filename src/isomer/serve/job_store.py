@@ -14,20 +14,7 @@ from pathlib import Path
 
 from isomer.errors import InputError
 from isomer.serve.errors import StorageFullError, report_full_disk
-from isomer.serve.jobs import (
-    BACKGROUNDS,
-    ID,
-    OUTPUTS,
-    PROJECT_FILES,
-    RANGE,
-    RECORD,
-    SCRATCH,
-    WORK,
-    Job,
-    JobState,
-    picture_path,
-    read_job,
-)
+from isomer.serve.jobs import ID, NEEDED_TO_RESUME, OUTPUTS, RECORD, SCRATCH, Job, JobState, picture_path, read_job
 from isomer.serve.log import log_event
 from isomer.serve.metrics import Metrics
 from isomer.serve.options import Limits
@@ -203,7 +190,7 @@ class JobStore:
     def clean(self, job: Job) -> None:
         """Remove the files of an incomplete segmentation, except those that are needed to go on with it."""
         for entry in self.path(job).iterdir():
-            if entry.name in (RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, WORK, "preview", "video", "frames"):
+            if entry.name in NEEDED_TO_RESUME:
                 continue
             if entry.is_dir():
                 shutil.rmtree(entry)

@@ -28,6 +28,9 @@ RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, OUTPUTS = "job.json", "range.json", "
 PREVIEW_VIDEO, CHECKSUMS, TIMES = "preview/video.mp4", "preview/checksums.json", "preview/times.json"
 """Files in the folder of a job; see `isomer.serve.tasks`."""
 
+NEEDED_TO_RESUME = RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, WORK, "preview", "video", "frames"
+"""What stays in the folder of an unfinished job when the server restarts."""
+
 CORRECTIONS = 200
 """Maximum number of corrections of a job."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
@@ -14,11 +15,7 @@ class Metrics:
     """Counters of one server."""
 
     def __init__(
-        self,
-        queued: Callable[[], float],
-        running: Callable[[], float],
-        stored: Callable[[], float],
-        storage_limit: int,
+        self, queued: Callable[[], float], running: Callable[[], float], stored: Callable[[], float], storage_limit: int
     ) -> None:
         self._registry = registry = CollectorRegistry()
         for name, description, function in (
@@ -28,22 +25,17 @@ class Metrics:
             ("isomer_storage_limit_bytes", "Maximum size of the files of all jobs", lambda: storage_limit),
         ):
             Gauge(name, description, registry=registry).set_function(function)
+        counter = partial(Counter, registry=registry)
+        histogram = partial(Histogram, buckets=_SECONDS, registry=registry)
         states = "Jobs by final state, and removed ones that were cancelled or expired"
-        self.jobs = Counter("isomer_jobs", states, ["state"], registry=registry)
-        self.frames = Counter("isomer_frames", "Segmented frames", registry=registry)
-        self.results = Counter("isomer_results", "Results written, by kind", ["kind"], registry=registry)
-        self.corrections = Counter("isomer_corrections", "Corrections made", registry=registry)
-        self.upload_bytes = Counter("isomer_upload_bytes", "Bytes of accepted uploads", registry=registry)
-        self._requests = Counter(
-            "isomer_http_requests",
-            "Answers, by route and status",
-            ["method", "route", "status"],
-            registry=registry,
-        )
-        self.waiting = Histogram(
-            "isomer_job_waiting_seconds", "From upload to start", buckets=_SECONDS, registry=registry
-        )
-        self.running = Histogram("isomer_job_running_seconds", "From start to end", buckets=_SECONDS, registry=registry)
+        self.jobs = counter("isomer_jobs", states, ["state"])
+        self.frames = counter("isomer_frames", "Segmented frames")
+        self.results = counter("isomer_results", "Results written, by kind", ["kind"])
+        self.corrections = counter("isomer_corrections", "Corrections made")
+        self.upload_bytes = counter("isomer_upload_bytes", "Bytes of accepted uploads")
+        self._requests = counter("isomer_http_requests", "Answers, by route and status", ["method", "route", "status"])
+        self.waiting = histogram("isomer_job_waiting_seconds", "From upload to start")
+        self.running = histogram("isomer_job_running_seconds", "From start to end")
 
     def count_answer(self, method: str, route: str, status: int) -> None:
         """Count an answer. Unknown methods share one label, because clients can invent any number."""

@@ -106,7 +106,7 @@ class OutputCache:
             if kind == PREVIEW and not (corrections or options.needs_ids) and options.edges == VideoOptions.edges:
                 return folder / PREVIEW_VIDEO
             settings = _digest([vars(options), options.has_layer_behind and is_given(options.background)])
-            path = folder / OUTPUTS / _digest(corrections) / settings / f"{kind}{result_suffix(kind)}"
+            path = folder / OUTPUTS / _digest(corrections) / settings / f"{kind}{_result_suffix(kind)}"
             if path.exists() and path not in self._writing:
                 return path
             if len(self._writing) > self.store.limits.queue:
@@ -234,7 +234,7 @@ def _digest(content: object) -> str:
     return hashlib.sha256(json.dumps(content, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
-def result_suffix(kind: str) -> str:
+def _result_suffix(kind: str) -> str:
     """Return the suffix of a result's file, that of a zip for a folder."""
     if kind in (TIMELINE, PLAIN_TIMELINE, OBJECTS):
         return ".json"

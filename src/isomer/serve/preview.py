@@ -74,7 +74,7 @@ def create_preview(folder: Path, source: Source, results: Results) -> Iterator[C
 
     def add(frame: Frame) -> None:
         values = results.main_maps[len(times)]
-        segmented = render_preview(frame, source, values, load_refiner(), results.read_hair(len(times)))
+        segmented = render_preview(frame, source, values, results.read_hair(len(times)))
         writer.write(segmented)
         picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
         discard(picture_path(folder, len(times) - _MAX_PICTURES))  # a client may be reading it
@@ -93,11 +93,11 @@ def write_preview(
     path: Path, folder: Path, source: Source, results: Results, options: VideoOptions, report: Report
 ) -> None:
     """Write the preview of a job with its corrections, with selected objects, or with other edges."""
-    maps, refiner = select_maps(results, options), load_refiner(options.edges)
+    maps = select_maps(results, options)
     changed = _find_changed(folder, maps) if options.edges == VideoOptions.edges else range(len(maps))
 
     def redraw(frame: Frame) -> SegmentedFrame:
-        return render_preview(frame, source, maps[frame.index], refiner, results.read_hair(frame.index))
+        return render_preview(frame, source, maps[frame.index], results.read_hair(frame.index), options.edges)
 
     open_preview(folder).write_changed(path, source, changed, redraw, report)
 
@@ -157,20 +157,12 @@ def preview_size(source: Source) -> tuple[int, int]:
 
 
 def render_preview(
-    frame: Frame,
-    source: Source,
-    values: NDArray[np.uint8],
-    refine_edges: EdgeRefiner,
-    hair: NDArray[np.uint8] | None,
+    frame: Frame, source: Source, values: NDArray[np.uint8], hair: NDArray[np.uint8] | None, edges: str = "refined"
 ) -> SegmentedFrame:
-    """Return a segmented frame of the preview's size."""
+    """Return a segmented frame of the preview's size. Its edges are refined unless they are `map`, never a matte."""
+    refine_edges = _load_refiner("map" if edges == "map" else "refined")
     image = _resize(frame.image, preview_size(source))
     return refine_edges(frame.replace(image=image, load_image16=None), values, hair)
-
-
-def load_refiner(edges: str = VideoOptions.edges) -> EdgeRefiner:
-    """Return the refiner of previews: their edges are refined unless they are `map`, and never a matte."""
-    return _load_refiner("map" if edges == "map" else "refined")
 
 
 _load_refiner = cache(EdgeRefiner)

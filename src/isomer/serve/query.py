@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import inspect
 import re
 from collections.abc import Callable, Sequence
+from inspect import Parameter, Signature
 from typing import Annotated, Any, Literal
 
 from fastapi import HTTPException, Query, Request, status
@@ -35,20 +35,12 @@ def read_options(names: Sequence[str], defaults: VideoOptions, required: str = "
         # The schema takes only plain defaults, but the options' own tell that a value was not given.
         return {name: values[name] if name in request.query_params else getattr(defaults, name) for name in values}
 
-    read.__signature__ = inspect.Signature(  # type: ignore[attr-defined]
-        [inspect.Parameter("request", inspect.Parameter.KEYWORD_ONLY, annotation=Request)]
-        + [
-            inspect.Parameter(
-                name,
-                inspect.Parameter.KEYWORD_ONLY,
-                default=inspect.Parameter.empty
-                if name == required
-                else _to_plain(getattr(defaults, name), options[name]),
-                annotation=_parameter_type(name, options[name]),
-            )
-            for name in names
-        ]
-    )
+    parameters = [Parameter("request", Parameter.KEYWORD_ONLY, annotation=Request)]
+    for name in names:
+        default = Parameter.empty if name == required else _to_plain(getattr(defaults, name), options[name])
+        annotation = _parameter_type(name, options[name])
+        parameters.append(Parameter(name, Parameter.KEYWORD_ONLY, default=default, annotation=annotation))
+    read.__signature__ = Signature(parameters)  # type: ignore[attr-defined]
     return read
 
 

@@ -22,7 +22,7 @@ from isomer.serve.errors import ConflictError, OutdatedError
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.job_routes import find_finished_job, find_job
 from isomer.serve.jobs import TIMES, Job, JobState, picture_path
-from isomer.serve.outputs import ResultProgress, result_suffix
+from isomer.serve.outputs import ResultProgress
 from isomer.serve.query import read_options
 from isomer.serve.result_tasks import OBJECTS, PLAIN_TIMELINE, PREVIEW, PROJECT, TIMELINE
 
@@ -253,6 +253,6 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         """Get a result, a video or a zip of images. The first request waits until it is written."""
         job = find(job_id)
         path = await queue.results.get(job, kind.value, values)
-        return FileResponse(path, filename=f"{job.stem}_{kind.value}{result_suffix(kind.value)}")
+        return FileResponse(path, filename=f"{job.stem}_{path.name}")
 
     return router

@@ -56,7 +56,7 @@ async def receive_form(request: Request, folder: Path, limits: Limits) -> str:
     with closing(_Form(folder, limits)) as form:
         try:
             parser = MultipartParser(options[b"boundary"], form.get_callbacks())
-            async for chunk in _read_upload(request, limits):
+            async for chunk in _read_body(request, limits):
                 await asyncio.to_thread(parser.write, chunk)
             parser.finalize()
         except FormParserError as error:
@@ -71,14 +71,14 @@ async def receive_form(request: Request, folder: Path, limits: Limits) -> str:
 async def receive_file(request: Request, path: Path, limits: Limits) -> None:
     """Write the body of a request to a file."""
     with path.open("wb") as file:
-        async for chunk in _read_upload(request, limits):
+        async for chunk in _read_body(request, limits):
             await asyncio.to_thread(file.write, chunk)
 
 
-async def receive_bytes(request: Request, max_size: int, seconds: float) -> bytes:
+async def receive_bytes(request: Request, max_size: int, limits: Limits) -> bytes:
     """Return the body of a small request."""
     content = b""
-    async for chunk in _read_body(request, seconds):
+    async for chunk in _read_body(request, limits):
         content += chunk
         if len(content) > max_size:
             raise HTTPException(status.HTTP_413_CONTENT_TOO_LARGE, f"more than {max_size} bytes; send less")
@@ -175,21 +175,11 @@ class _Form:
         self.is_complete = True
 
 
-async def _read_upload(request: Request, limits: Limits) -> AsyncIterator[bytes]:
-    """Yield the body of a request, up to the maximum size of an upload; see `receive_file`."""
-    size = 0
-    async for chunk in _read_body(request, limits.upload_seconds):
-        size += len(chunk)
-        if size > limits.upload_mib * 2**20:
-            raise _too_large(limits)
-        yield chunk
-
-
-async def _read_body(request: Request, seconds: float) -> AsyncIterator[bytes]:
-    """Yield the body of a request; refuse it if it stalls, takes longer than this, or is cut short."""
-    loop = asyncio.get_running_loop()
+async def _read_body(request: Request, limits: Limits) -> AsyncIterator[bytes]:
+    """Yield the body of a request; refuse it if it stalls, takes too long, is too large, or is cut short."""
+    loop, seconds = asyncio.get_running_loop(), limits.upload_seconds
     deadline = loop.time() + seconds
-    chunks = request.stream()
+    chunks, size = request.stream(), 0
     while True:
         try:
             chunk = await asyncio.wait_for(anext(chunks), min(deadline - loop.time(), _STALL_SECONDS))
@@ -200,6 +190,9 @@ async def _read_body(request: Request, seconds: float) -> AsyncIterator[bytes]:
         except (asyncio.TimeoutError, TimeoutError) as error:
             detail = f"the upload stalled, or took longer than {seconds:g} s (--upload-seconds of the server)"
             raise HTTPException(status.HTTP_408_REQUEST_TIMEOUT, f"{detail}; send a smaller file") from error
+        size += len(chunk)
+        if size > limits.upload_mib * 2**20:
+            raise _too_large(limits)
         yield chunk
 
 

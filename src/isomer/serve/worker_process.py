@@ -140,10 +140,8 @@ class WorkerProcess:
                 report(kind, *content)
             elif kind == "result":
                 return content[0]
-            elif kind == "refused":
-                raise content[0]
             else:
-                raise WorkerError(INTERNAL_ERROR, content[0])
+                raise content[0]
 
     def _start_process(self) -> tuple[BaseProcess, Connection]:
         """Return the process and the connection to it, new ones if it does not run."""
@@ -200,11 +198,11 @@ def _run_tasks(connection: Connection, max_pixels: int) -> None:
                 with report_full_disk(), watch_job(send_status), _work_on_job(folder) if folder else nullcontext():
                     answer = ("result", task(*arguments, report) if has_report else task(*arguments))
             except (InputError, OutdatedError) as error:
-                answer = ("refused", error)
+                answer = ("error", error)
             except BrokenPipeError:
                 raise
             except Exception:
-                answer = ("failed", traceback.format_exc())
+                answer = ("error", WorkerError(INTERNAL_ERROR, traceback.format_exc()))
             connection.send(answer)
 
 

@@ -680,7 +680,6 @@ NAMES: dict[str, dict[str, str | tuple[str, ...]]] = {
     "isomer.serve.job_queue": {
         "CORRECTIONS": "isomer.serve.jobs:CORRECTIONS",
         "Lane": "isomer.serve.worker_process:WorkerProcess",
-        "result_suffix": "isomer.serve.outputs:result_suffix",
     },
     "isomer.serve.jobs": {"State": "isomer.serve.jobs:JobState"},
     "isomer.serve.preview": {
