@@ -6,6 +6,7 @@ import hashlib
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from isomer.batch.inputs import Video
@@ -19,30 +20,22 @@ ProgressCallback = Callable[[Video, VideoRecord, int], None]
 _log = logging.getLogger(__name__)
 
 
+@dataclass(eq=False)
 class TaskQueue:
-    """Tasks that wait for a worker. Outcomes are recorded in the manifest, and shards in `shard_folder`.
+    """Tasks that wait for a worker. Their outcomes are recorded in the manifest."""
 
-    `started` has the videos of which a task was started.
-    """
+    videos: Sequence[Video]
+    manifest: Manifest
+    shard: int  # see `BatchOptions`
+    retries: int  # see `Resources`
+    shard_folder: Path
+    progress: ProgressCallback
 
-    def __init__(
-        self,
-        videos: Sequence[Video],
-        manifest: Manifest,
-        shard: int,
-        retries: int,
-        shard_folder: Path,
-        progress: ProgressCallback,
-    ) -> None:
-        self._tasks = deque(Task(video, "segment") for video in videos)
-        self._remaining = len(videos)
-        self.started: set[Video] = set()
-        self._manifest = manifest
-        self._shard = shard
-        self._retries = retries
-        self._shard_folder = shard_folder
-        self._progress = progress
+    def __post_init__(self) -> None:
+        self._tasks = deque(Task(video, "segment") for video in self.videos)
+        self._remaining = len(self.videos)
         self._missing_shards: dict[Video, int] = {}
+        self.started: set[Video] = set()  # videos of which a task was started
 
     def __len__(self) -> int:
         """Return the number of waiting tasks."""
@@ -57,7 +50,7 @@ class TaskQueue:
     def complete(self, task: Task, outcome: Outcome) -> None:
         """Record the outcome of a task, and add the tasks that follow from it."""
         video = task.video
-        record = self._manifest[video]
+        record = self.manifest[video]
         if record.state is VideoState.failed:  # another of its shards did
             return
         problems = (record.warning or "").splitlines()
@@ -66,7 +59,7 @@ class TaskQueue:
                 problems.append(problem)
                 _log.warning("%s: %s", video.path, problem.removeprefix(f"{video.path.name}: "))
         seconds, warning = record.seconds + outcome.seconds, "\n".join(problems) or None
-        record = self._manifest.update(video, seconds=seconds, warning=warning)
+        record = self.manifest.update(video, seconds=seconds, warning=warning)
         match outcome.result:
             case Failure(error):
                 self._tasks = deque(other for other in self._tasks if other.video != video)
@@ -74,7 +67,7 @@ class TaskQueue:
             case VideoResult(outputs, frames):
                 self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames)
             case NeedsSharding(frames, is_tracked):
-                shards = split(frames, self._shard, is_tracked)
+                shards = split(frames, self.shard, is_tracked)
                 self._missing_shards[video] = len(shards)
                 tasks = [Task(video, "segment_shard", (self._folder(video), shard)) for shard in shards]
                 self._tasks.extendleft(reversed(tasks))
@@ -86,8 +79,8 @@ class TaskQueue:
     def retry(self, task: Task) -> None:
         """Record that the worker of a task crashed, and add the task again unless that happened too often."""
         task.crashes += 1
-        self._manifest.update(task.video, deaths=self._manifest[task.video].deaths + 1)
-        if task.crashes <= self._retries:
+        self.manifest.update(task.video, deaths=self.manifest[task.video].deaths + 1)
+        if task.crashes <= self.retries:
             self._tasks.appendleft(task)
         else:
             problem = "crashes its worker (out of memory, or a codec); check the video, or use fewer workers"
@@ -95,9 +88,9 @@ class TaskQueue:
 
     def _finish(self, video: Video, **changes: object) -> None:
         self._remaining -= 1
-        self._progress(video, self._manifest.update(video, **changes), self._remaining)
+        self.progress(video, self.manifest.update(video, **changes), self._remaining)
 
     def _folder(self, video: Video) -> Path:
         """Return the folder for the shards of a video. It is another one if the video or its split has changed."""
-        key = f"{video.path}\n{self._manifest[video].modified}\n{self._shard}\n{ANCHOR_INTERVAL}"
-        return self._shard_folder / hashlib.sha256(key.encode()).hexdigest()[:16]
+        key = f"{video.path}\n{self.manifest[video].modified}\n{self.shard}\n{ANCHOR_INTERVAL}"
+        return self.shard_folder / hashlib.sha256(key.encode()).hexdigest()[:16]

@@ -45,39 +45,33 @@ def parse_corrections(
     if object_id is not None and not 1 <= object_id <= 255:
         raise ArgumentError("object", object_id, "object IDs must be 1 to 255")
     entries: defaultdict[int, dict[str, Any]] = defaultdict(dict)
+    redrawn: dict[int, dict[str, Any]] = {}
 
     def find_frame(text: str) -> int:
         time = (text if source is None else resolve_timecode(text, source)).rpartition("@")[2]
         return frame_times[position_of(frame_times, parse_time(time))].index
 
-    for argument, texts in (("add", add), ("remove", remove)):
+    def add_entry(argument: str, text: str) -> None:
+        if argument == "redraw":
+            redrawn[find_frame(text)] = {"redraw": True, "detail": True}
+        elif argument in ("add", "remove"):
+            point = parse_point(text).in_fractions(size)
+            entries[find_frame(text)].setdefault(argument, []).append((point.x, point.y))
+        else:
+            entry, value = entries[find_frame(text)], text.rpartition("@")[0]
+            if argument in entry:
+                raise ValueError(f"the frame has a {argument} already; give one")
+            entry[argument] = _read_mask(value, size, max_pixels) if argument == "mask" else _parse_box(value, size)
+            Correction.from_dict({"frame": 0, argument: entry[argument]})
+
+    for argument, texts in {"add": add, "remove": remove, "box": box, "mask": mask, "redraw": redraw}.items():
         for text in texts:
             try:
-                point = parse_point(text).in_fractions(size)
-                entries[find_frame(text)].setdefault(argument, []).append((point.x, point.y))
-            except ValueError as error:
-                raise ArgumentError(argument, text, str(error)) from None
-    for argument, texts in (("box", box), ("mask", mask)):
-        for text in texts:
-            value = text.rpartition("@")[0]
-            try:
-                frame_entries = entries[find_frame(text)]
-                if argument in frame_entries:
-                    raise ValueError(f"the frame has a {argument} already; give one")
-                frame_entries[argument] = (
-                    _read_mask(value, size, max_pixels) if argument == "mask" else _parse_box(value, size)
-                )
-                Correction.from_dict({"frame": 0, argument: frame_entries[argument]})
-            except InputError:
+                add_entry(argument, text)
+            except InputError:  # of a mask's file, which it names
                 raise
             except ValueError as error:
                 raise ArgumentError(argument, text, str(error)) from None
-    redrawn = {}
-    for text in redraw:
-        try:
-            redrawn[find_frame(text)] = {"redraw": True, "detail": True}
-        except ValueError as error:
-            raise ArgumentError("redraw", text, str(error)) from None
     return [
         Correction.from_dict({"frame": frame, "number": object_id, **values})
         for frame, values in (*sorted(entries.items()), *redrawn.items())
@@ -90,7 +84,7 @@ def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
     height, width = mask.shape
     if size and mask.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
         shapes = f"{width}x{height} but the video is {size[0]}x{size[1]}"
-        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=3)
+        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=4)
     return encode_rle(mask.astype(np.uint8))
 
 

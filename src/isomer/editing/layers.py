@@ -103,9 +103,9 @@ class Layers:
             return mask if effect is Effect.REPLACE else own
         if effect in (Effect.TRIM, Effect.REPLACE):
             return np.zeros_like(own)
-        if effect is Effect.REDRAW:
-            return select_certain(own & ~touched_regions(own, mask), self.probability)
         apart = own & ~touched_regions(own, mask)
+        if effect is Effect.REDRAW:
+            return select_certain(apart, self.probability)
         return apart | subtract(own & ~apart, mask)
 
     def _owned_by(self, ids: Collection[int]) -> Mask:

@@ -29,19 +29,12 @@ SETTINGS = "predictions.json"
 
 @dataclass(frozen=True)
 class SequencePrediction:
-    """Saliency maps of one sequence.
-
-    Attributes:
-        name: Name of the sequence.
-        folder: Folder of the maps, an 8-bit gray PNG per frame.
-        frames: Number of maps.
-        skipped: Whether they are from an earlier run.
-    """
+    """Saliency maps of one sequence."""
 
     name: str
-    folder: Path
-    frames: int
-    skipped: bool
+    folder: Path  # has an 8-bit gray PNG per frame
+    frames: int  # number of maps
+    skipped: bool  # whether they are from an earlier run
 
 
 def check_dataset(

@@ -43,7 +43,7 @@ def write_frame(
     main_values = None
     if drawn is not None and results.has_bystanders(position):
         before = resize_labels(results.main_maps[position], values.shape)
-        owners = resize_labels(extend_labels(labels) if labels.any() else labels, values.shape)
+        owners = resize_labels(extend_labels(labels), values.shape)
         main_values = np.where(np.isin(owners, list(drawn)), values, np.minimum(values, before))
     results.store_frame(position, values, main_values, labels)
 

@@ -31,8 +31,8 @@ def paint_stroke(correction: dict[str, Any], results: Results, position: int, si
     object_id, labels = correction.get("number"), results.labels[position]
     values = (results.maps if object_id else results.main_maps)[position]
     is_object = resize_map(probability_from_uint8(values), height, width) >= results.threshold
-    owners = resize_labels(extend_labels(labels) if labels.any() else labels, (height, width)) * is_object
-    candidates = (owners if is_erasing or not owners.any() else extend_labels(owners))[is_painted]
+    owners = resize_labels(extend_labels(labels), (height, width)) * is_object
+    candidates = (owners if is_erasing else extend_labels(owners))[is_painted]
     if object_id is None and candidates.any():
         object_id = int(np.bincount(candidates[candidates > 0]).argmax())
     if object_id is None and is_erasing:
