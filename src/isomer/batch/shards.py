@@ -50,12 +50,9 @@ class Shard:
 
 
 def split(frames: int, max_frames: int, is_tracked: bool = False) -> list[Shard]:
-    """Split a video into shards of about equal length.
+    """Split a video of about this many frames into shards of about equal length, at most `max_frames`.
 
-    Args:
-        frames: Approximate number of frames of the video.
-        max_frames: Maximum number of frames of a shard.
-        is_tracked: Whether the tracker draws the maps. Then a shard has one `RESTART_INTERVAL` or several.
+    If the tracker draws the maps, a shard has one `RESTART_INTERVAL` or several.
     """
     count = math.ceil(frames / max_frames)
     starts = [index * frames // count for index in range(count)]

@@ -20,14 +20,10 @@ _TOLERANCE, _MIN_TOLERANCE, _MAX_TOLERANCE = 0.6, 0.008, 0.015
 
 
 class AgreementWatch:
-    """Watches the frames that a user's prompt changes, outward from its own.
+    """Watches the frames that a user's prompt changes, outward from its own, which shows it already.
 
     In maps that no tracker has drawn, an error comes and goes, so there a correction never ends early.
-
-    Args:
-        results: The results; the prompt's frame has it already.
-        prompt: The prompt.
-        read_layers: Returns the frame at a position as it is now.
+    `read_layers` returns the frame at a position as it is now.
     """
 
     def __init__(self, results: Results, prompt: Prompt, read_layers: Callable[[int], Layers]) -> None:

@@ -48,9 +48,7 @@ def find_taken_over(target: Mask, layers: Layers, ids: Collection[int]) -> Mask:
 class ClickGuard:
     """Checks the tracked target of a click before it is drawn: from a part, SAM 2 may go over to anything around it.
 
-    Args:
-        prompt: The click, with the mask of its target; its frame shows it already.
-        read_layers: Returns the frame at a position as it is now.
+    The prompt has the mask of the target, and its frame shows it already. `read_layers` returns a frame as it is now.
     """
 
     def __init__(self, prompt: Prompt, read_layers: Callable[[int], Layers]) -> None:

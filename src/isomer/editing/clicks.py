@@ -42,14 +42,8 @@ _MIN_WHOLE = 0.1  # area of an object, as a fraction of that of the best one, be
 class ClickReader:
     """Turns the prompts of a user on one frame into prompts with a mask, an object ID and an effect.
 
-    Args:
-        tracker: Tracker of the shot.
-        layers: The frame as the user sees it, of the shot's `map_shape`.
-        free_id: ID for a new object.
-        earlier: Earlier prompts on this frame.
-
-    Attributes:
-        layers: The same frame.
+    `layers` is the frame as the user sees it, of the shot's `map_shape`, and `earlier` has its earlier prompts. A new
+    object gets `free_id`.
     """
 
     def __init__(self, tracker: PromptTracker, layers: Layers, free_id: int, earlier: Sequence[Prompt]) -> None:

@@ -23,12 +23,7 @@ _T = TypeVar("_T")
 def calibration_samples(
     network: Isomer, videos: Sequence[str | Path], max_pixels: int = VideoOptions.max_pixels
 ) -> Iterator[NetworkInput]:
-    """Yield about a hundred network inputs, uint8 [1, H, W, 3] each, evenly spaced over the videos.
-
-    Args:
-        network: Network to quantize; its stride determines the size of the inputs.
-        videos: Video files or folders of images, at least one.
-        max_pixels: Largest number of pixels of a frame.
+    """Yield about a hundred inputs of a network, uint8 [1, H, W, 3] each, evenly spaced over one or more videos.
 
     Raises:
         InputError: A video is invalid; raised before the first sample.

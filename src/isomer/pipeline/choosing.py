@@ -31,12 +31,7 @@ _USUAL_SAMPLING = 40, 3
 
 
 def choose_objects(frames: Iterable[Frame], options: VideoOptions, wish: Wish) -> list[Choice]:
-    """Find the objects of each shot, and return the choice among them.
-
-    Args:
-        frames: Frames of the video; they are read many times, so they should be able to seek.
-        options: Options of the segmentation.
-        wish: What the user has asked for.
+    """Find the objects of each shot, and return the choice among them. The frames are read often, so they should seek.
 
     Raises:
         InputError: The detector cannot be downloaded, or finds nothing of a name to keep.

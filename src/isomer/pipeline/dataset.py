@@ -40,14 +40,7 @@ class SequencePrediction:
 def check_dataset(
     dataset: str | Path, output: str | Path, settings: Mapping[str, object], sequences: Sequence[str] = ()
 ) -> dict[str, Path]:
-    """Check the arguments of `predict_dataset` before a model is loaded, without writing.
-
-    Returns:
-        Folder of frames of each selected sequence, by name.
-
-    Raises:
-        InputError: `predict_dataset` would raise it.
-    """
+    """Raise the errors of `predict_dataset` before a model is loaded; return the folder of each selected sequence."""
     folders = select_sequences(dataset, find_frame_folders(dataset), sequences)
     output = Path(output)
     if output.exists() and not output.is_dir():
@@ -86,14 +79,8 @@ def predict_dataset(
     """Write the saliency maps `<output>/<sequence>/<frame>.png` and yield each sequence when it is complete.
 
     A sequence is written completely or not at all. It is skipped if all its maps exist and have the size of the frames.
-
-    Args:
-        dataset: Folder of the dataset.
-        output: Folder to write.
-        segmenter: Segments the frames.
-        settings: Options that change the maps, which are stored in `<output>/predictions.json`.
-        sequences: Sequences to predict, see `select_sequences`; all by default.
-        max_pixels: Largest number of pixels of a frame.
+    `settings`, the options that change the maps, are stored in `<output>/predictions.json`. For `sequences` see
+    `select_sequences`.
 
     Raises:
         InputError: The dataset has an unknown layout, or the output cannot be written or has other options.

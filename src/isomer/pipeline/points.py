@@ -68,11 +68,7 @@ def locate_point(frames: Iterable[Frame], at: Location) -> ChosenPoint:
 
 
 def select_chosen(results: Results, options: _Options, at: Location, point: ChosenPoint) -> _Options:
-    """Return options that keep the object which the tracker has begun at a point.
-
-    Raises:
-        ArgumentError: There is none.
-    """
+    """Return options that keep the object which the tracker has begun at a point; ArgumentError if there is none."""
     if not (ids := object_ids(results.labels[point.position])):
         raise _explain_no_object("at", str(format_point(at)), results.frame_times[point.position].index)
     return replace(options, keep=tuple(ids))

@@ -38,9 +38,7 @@ _WITHOUT_EFFECT = "edges", "ahead"  # on the maps
 def compute_key(options: VideoOptions, task: object) -> str | None:
     """Return what identifies the maps of a video; None if a network is a Python object.
 
-    Args:
-        options: Options of the segmentation.
-        task: What else the maps depend on, beside `SegmenterOptions`; its `repr` identifies it.
+    `task` is what the maps depend on beside `SegmenterOptions`; its `repr` identifies it.
     """
     preset = options.preset_values
     if not all(isinstance(value, (str, Path)) for value in (preset.model, preset.flow, options.backend)):

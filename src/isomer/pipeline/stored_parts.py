@@ -34,9 +34,7 @@ _log = logging.getLogger(__name__)
 class StoredWork:
     """A folder with the work on one video. Damaged files count as missing, and a full disk only ends the storing.
 
-    Args:
-        folder: The folder; None to store nothing.
-        may_write: Whether it is this run's; otherwise only finished work is read.
+    Without a folder, nothing is stored. Without `may_write`, the folder is another run's: only finished work is read.
     """
 
     def __init__(self, folder: Path | None = None, may_write: bool = True) -> None:

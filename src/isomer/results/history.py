@@ -56,11 +56,7 @@ def commit_step(results: Results, *, is_complete: bool = True) -> None:
 
 
 def undo_step(results: Results) -> Correction:
-    """Take back the last correction and return it.
-
-    Raises:
-        InputError: There is none.
-    """
+    """Take back the last correction and return it; raises InputError if there is none."""
     if not (correction := results.steps[-1].correction):
         raise InputError("no correction to undo")
     _describe_objects(results)
@@ -70,11 +66,7 @@ def undo_step(results: Results) -> Correction:
 
 
 def redo_step(results: Results) -> Correction:
-    """Restore the correction that was undone last and return it.
-
-    Raises:
-        InputError: There is none.
-    """
+    """Restore the correction that was undone last and return it; raises InputError if there is none."""
     if not (results.undone and (correction := results.undone[0].correction)):
         raise InputError("no correction to redo")
     _describe_objects(results)

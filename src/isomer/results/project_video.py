@@ -49,13 +49,9 @@ def describe_location(video: Path, folder: Path) -> tuple[str, str | None]:
 
 
 def search_video(folder: Path, stored_paths: Sequence[str], stem: str, sample: str) -> Path | None:
-    """Return the video with a fingerprint at one of its stored paths or near the project; None if it is not found.
+    """Return the video with the fingerprint `sample` at one of its stored paths or near the project; None if missing.
 
-    Args:
-        folder: Folder of the project file.
-        stored_paths: Paths of the video, absolute or relative to the folder.
-        stem: Name of the project file without its suffix.
-        sample: Fingerprint of the video.
+    `folder` and `stem` are those of the project file. The stored paths are absolute, or relative to that folder.
     """
     for candidate in _list_candidates(folder, stored_paths, stem):
         with suppress(OSError, ValueError):  # ValueError: a name that no file can have

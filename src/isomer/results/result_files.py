@@ -21,11 +21,7 @@ _MAX_ENTRY_BYTES = 2**27  # unpacked size of a file in a zip, which limits memor
 
 
 class ResultFiles:
-    """Files by their names, such as `maps/00000.png`.
-
-    Args:
-        folder: Their folder; None for a temporary one, which `close` deletes.
-    """
+    """Files by their names, such as `maps/00000.png`, in a folder; None for a temporary one, which `close` deletes."""
 
     def __init__(self, folder: Path | None) -> None:
         self._is_temporary = folder is None

@@ -43,14 +43,10 @@ _POLL_SECONDS = 0.05  # within which the server notices its end
 
 
 class LivePage:
-    """Serves the page in threads of its own until it is closed.
+    """Serves the page on a port of loopback, 0 for any, in threads of its own until it is closed.
 
-    Frames are rendered when a viewer asks for them, so a slow viewer skips some and never delays the camera.
-
-    Args:
-        port: Port on loopback; 0 for any.
-        output_format: Format whose images are shown; for annotations, the overlay.
-        options: How frames are rendered.
+    It shows the images of an output format; for annotations, the overlay. Frames are rendered when a viewer asks for
+    them, so a slow viewer skips some and never delays the camera.
 
     Raises:
         InputError: The port is taken.

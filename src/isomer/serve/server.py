@@ -29,17 +29,11 @@ def serve(
     opens_browser: bool = False,
     lists_jobs: bool = False,
 ) -> None:
-    """Run the server until it is interrupted.
+    """Run the server with its jobs in a folder, until it is interrupted.
 
-    Args:
-        folder: Folder for the jobs.
-        server: Address of the server.
-        limits: Limits of the server.
-        options: Options of the segmentation, and defaults of the results.
-        token: Token that clients must send as `Authorization: Bearer <token>`, except for the page and `/health`; None
-            for no token.
-        opens_browser: Open the page in the browser.
-        lists_jobs: Let every client list the jobs, on the machine of a single user.
+    `options` are those of the segmentation, and the defaults of results. Clients must send a `token`, if there is one,
+    as `Authorization: Bearer <token>`, except for the page and `/health`. `lists_jobs` lets every client list the jobs,
+    which suits the machine of a single user.
 
     Raises:
         InputError: The extra is missing, the port is taken, the folder cannot be used, or there is no such model.

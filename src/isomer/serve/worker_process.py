@@ -44,9 +44,7 @@ class WorkerError(RuntimeError):
 class WorkerProcess:
     """A process that runs one task at a time, in the order of the calls. If it dies, the next task starts a new one.
 
-    Args:
-        limits: Limits of the server.
-        time_limit: Name of the limit that has the maximum time of a task.
+    `time_limit` names the field of `limits` that has the maximum time of a task.
     """
 
     def __init__(self, limits: Limits, time_limit: str = "job_seconds") -> None:
