@@ -27,7 +27,7 @@ _PROMPTS = 4  # rough ones of an object in a shot; the tracker begins at one tha
 
 
 def apply_correction(workspace: Workspace, correction: Correction, effect: Effect) -> int:
-    """Begin the step of a correction whose points to add have an effect; return the ID of its object, or 0."""
+    """Begin the step of a correction, with `effect` for its points to add; return the ID of its object, or 0."""
     results = workspace.results
     position = results.position_of(correction.frame)
     step = begin_step(results, correction)

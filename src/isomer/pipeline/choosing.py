@@ -74,7 +74,7 @@ def list_cropped_shots(
 
 
 def read_wish(options: VideoOptions, only_selected: bool) -> Wish:
-    """Return what the options ask for; unless `only_selected`, also what other outputs of the results may show."""
+    """Return the objects that the options ask for. Without `only_selected`, add those that later outputs may need."""
     keeps_only_names = bool(options.keep) and all(find_name(str(text)) for text in options.keep)
     shows_ids = options.objects or options.names or not all(find_name(str(text)) for text in options.drop)
     needs_main = not (only_selected and keeps_only_names and not shows_ids) or bool(options.hidden_names)

@@ -118,7 +118,7 @@ def feed_frames(
 
 
 def _read_store(store: Store) -> SegmentedFrames:
-    """Yield the segmented frames of a store; close behind the tracker, unless they are there."""
+    """Yield the segmented frames of a store: from its results if it is finished, else as the tracker draws them."""
     frames, options = store.frames, store.options
     if store.is_finished:
         store.fill()  # which only says that the maps are those of an earlier run

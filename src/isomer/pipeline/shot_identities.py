@@ -1,4 +1,4 @@
-"""Who is who after a cut: for objects that have their IDs from regions, and the shots that deserve a look."""
+"""Recognize objects again after cuts if no tracker gave their IDs, and find the shots that a user should check."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def recognize_after_cuts(frames: Iterable[Frame], results: Results, runtime: Run
 
 
 def find_unsure_shots(results: Results, options: VideoOptions) -> list[range]:
-    """Return the shots that hide a likeness of somebody who is to be shown, or that lack all objects to keep."""
+    """Return the shots in which a hidden object resembles one to show, or that lack all objects to keep."""
     objects, hides = results.objects, options.hides_objects
     selected = objects.select(options.keep, options.drop, hides=hides) or set()
     if hides and options.drop:

@@ -294,7 +294,7 @@ def identify_objects(frames: Iterable[Frame], results: Results, runtime: Runtime
 def _identify(
     frames: Iterable[Frame], flows: Iterable[tuple[Frame, Flow | None]], results: Results, runtime: Runtime
 ) -> None:
-    """Store objects and cuts; `flows` has each frame with that to the one before, or None at the start of a shot."""
+    """Store objects and cuts. `flows` has each frame with its backward flow, which is None at the start of a shot."""
     cuts = []
     with VideoTracker(results.threshold) as tracker:
         for position, (frame, flow) in enumerate(flows):

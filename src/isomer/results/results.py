@@ -326,7 +326,7 @@ class Results:
             yield _STATE, self._format_state()
 
     def _read_frames(self, start: int, new_start: int) -> Iterator[tuple[str, bytes]]:
-        """Yield the same for the frames of the first step from a position on, with names that count from another."""
+        """Yield the name and content of the first step's files from `start` on; the names count from `new_start`."""
         for number, position in enumerate(range(start, len(self)), new_start):
             for kind in _MAIN, _LABELS, _HAIR, _MAPS:
                 if (name := _file_name(0, kind, position)) in self._files:

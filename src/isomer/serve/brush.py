@@ -17,9 +17,9 @@ from isomer.results import Results
 
 
 def paint_stroke(correction: dict[str, Any], results: Results, position: int, size: tuple[int, int]) -> dict[str, Any]:
-    """Return a correction with `brush` as one with a `mask` of a size, (width, height).
+    """Replace the `brush` of a correction by the `mask` of the painted object; `size` is its (width, height).
 
-    Unless it names an object, it is of the shown one that is nearest to most of the stroke, or of a new one.
+    If the correction names no object, the stroke goes to the shown object nearest to most of it, or to a new one.
     """
     width, height = size
     brush, stroke = correction["brush"], np.zeros((height, width), np.uint8)

@@ -88,7 +88,7 @@ _editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that w
 
 
 def apply(job: EditedJob) -> None:
-    """Bring the corrections of a finished job into the frames that they were made on."""
+    """Apply the corrections of a finished job to their own frames; `track` changes the others."""
     _run(job, lambda _: None)
 
 
@@ -131,7 +131,7 @@ def outline_meanings(job: EditedJob, position: int, point: Point, remove: bool) 
 
 
 def paint(job: EditedJob, correction: dict[str, Any]) -> dict[str, Any]:
-    """Return a correction with a stroke of the brush as one with the whole mask of the painted object."""
+    """Replace the `brush` of a correction by the `mask` of the painted object."""
     size = preview_size(open_upload(job.folder, job.limits))
     if Results.open(job_results(job.folder)).has_objects:
         return _run(job, lambda editing: paint_stroke(correction, editing.session.results, correction["frame"], size))

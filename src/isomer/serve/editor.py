@@ -76,7 +76,7 @@ class Editor:
             await self._change(job, [*job.corrections, job.undone[0]], job.undone[1:], {job.undone[0]["frame"]})
 
     def prepare(self, job: Job, frame: int) -> None:
-        """Compute features around a frame while nothing else is to do, instead of those that were requested before."""
+        """Compute the features around a frame while the worker is idle. This replaces any earlier such request."""
         self._preparing = job, frame
         if self._preparation is None or self._preparation.done():
             self._preparation = asyncio.create_task(self._prepare())
@@ -100,7 +100,7 @@ class Editor:
         return self._spreads[job.id]
 
     async def wait(self, job: Job, frame: int | None = None, *, interruptible: bool = False) -> None:
-        """Wait until the corrections have reached a frame, or all; if `interruptible`, others raise OutdatedError."""
+        """Wait until corrections reach a frame, or all. If `interruptible`, changing them raises OutdatedError."""
         corrections = job.corrections
         if self.get_spread(job).error:  # the cause, such as a full disk, may be gone
             self._start(job)

@@ -52,7 +52,7 @@ def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOpt
 
 
 def render_hidden(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
-    """Return a frame as in the output format `composites` if that hides the objects, PNG."""
+    """Return a frame of the output format `composites`, for options that hide the objects, PNG."""
     with _read_near(folder, limits, position, COVER_CONTEXT, options) as (frames, render_options):
         cover = NeighborCover(options.threshold)
         near = (frame for frame in frames if frame.index >= position - COVER_CONTEXT)
@@ -65,7 +65,7 @@ def render_hidden(folder: Path, limits: Limits, position: int, options: VideoOpt
 def _read_near(
     folder: Path, limits: Limits, position: int, reach: int, options: VideoOptions
 ) -> Iterator[tuple[Iterator[SegmentedFrame], RenderOptions]]:
-    """Yield the frames up to `reach` after one, from at least as many before it, and how to render them."""
+    """Yield the frames within `reach` of a position, perhaps with earlier ones, and the options to render them."""
     results = Results.open(job_results(folder))
     with Results() as excerpt:
         source, maps = open_upload(folder, limits), select_maps(results, options)

@@ -84,7 +84,7 @@ class JobQueue:
         self._loops = [asyncio.create_task(self._work()), asyncio.create_task(self._expire())]
 
     def _tidy(self, job: Job) -> None:
-        """Remove the files of a finished job that can be written again, which would stay as long as it does."""
+        """Remove the files of a finished job that can be written again; otherwise they would stay until it expires."""
         self.store.sweep(job)
         self.store.remove_pictures(job)
         self.store.remove_outputs(job)

@@ -35,7 +35,7 @@ def migrate_results(
 
 
 def at_threshold(folder: Path, source: FrameSource, results: Results, threshold: float) -> Results:
-    """Return the results for another threshold: the same, unless all corrections are of format 1, which applied it."""
+    """Return the results for a threshold. Corrections of format 1 depend on it; if all are such, they are replayed."""
     if threshold == results.threshold or not (results.corrections and (folder / _OLD_RECORD).exists()):
         return results
     stored = read_job(folder / _OLD_RECORD).corrections[: len(results.corrections)]

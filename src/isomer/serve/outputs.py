@@ -97,7 +97,7 @@ class OutputCache:
         return path
 
     async def get(self, job: Job, kind: str, values: Mapping[str, Any], *, interruptible: bool = False) -> Path:
-        """Return the file of a result with all corrections; if `interruptible`, other ones raise OutdatedError."""
+        """Return the file of a result with all corrections. If `interruptible`, changing them raises OutdatedError."""
         folder = await self.find_folder(job)
         options = self._choose_options(job, kind, values)
         while True:
@@ -230,7 +230,7 @@ class OutputCache:
 
 
 def _digest(content: object) -> str:
-    """Return a name for a folder that differs for other content."""
+    """Return a hash of some content, as the name of a folder."""
     return hashlib.sha256(json.dumps(content, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
