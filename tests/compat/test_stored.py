@@ -188,6 +188,20 @@ def test_a_server_leaves_jobs_that_it_cannot_read(tmp_path: Path) -> None:
     assert sorted(path.parent.name.rstrip("0") for path in tmp_path.glob("*/video")) == ["damaged", "later"]
 
 
+@pytest.mark.parametrize(
+    "record",
+    [{"state": []}, {"state": "done", "corrections": 3}, {"state": "done", "corrections_hold": 1, "corrections": [3]}],
+)
+def test_a_record_with_wrong_types_does_not_stop_the_server(record: dict[str, object], tmp_path: Path) -> None:
+    path = tmp_path / ("0" * 22) / "job.json"
+    path.parent.mkdir()
+    path.write_text(json.dumps(record))
+    store = JobStore(tmp_path, Limits())
+    assert store.recover() == []
+    store.close()
+    assert path.exists()
+
+
 def test_samples_of_a_run_that_version_0_2_began_are_drawn_as_then(tmp_path: Path) -> None:
     pytest.importorskip("pydantic", reason="needs the extra train")
     from isomer.training.build import build_samples

@@ -200,9 +200,10 @@ def read_job(path: Path) -> Job:
     except (OSError, ValueError, TypeError, RecursionError) as error:
         raise InputError(f"{damaged} ({reason(error)}); restore it, or remove its folder") from error
     SERVER_JOB.check(path, content, {_HOLD, _FOLLOW, *Job().to_dict()})
-    if content.get("state") not in set(JobState):
+    if content.get("state") not in list(JobState):
         raise made_later(path)
     try:
         return Job.from_dict(content)
-    except (KeyError, ValueError) as error:
-        raise InputError(f"{damaged} (it lacks {error}); restore it, or remove its folder") from error
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
+        problem = f"it lacks {error}" if isinstance(error, KeyError) else reason(error)
+        raise InputError(f"{damaged} ({problem}); restore it, or remove its folder") from error
