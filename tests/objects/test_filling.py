@@ -9,8 +9,9 @@ from drawn_objects import BLUE, RED, MovingBox, render_boxes
 from isomer.flow.dis import DISFlow
 from isomer.flow.frame_window import HeldFrames
 from isomer.masks import iou
+from isomer.networks.hair import widen_map
 from isomer.networks.sam2 import SMALL_SIDE, _to_square
-from isomer.objects.tracking.filling import FilledFrame, Filler
+from isomer.objects.tracking.filling import Filler
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 
 
@@ -106,6 +107,6 @@ def test_a_small_close_up_confirms_only_what_the_flow_has_carried_well(color_sam
 def test_a_finished_map_is_widened_most_in_hair_and_its_sure_pixels_stay():
     united = np.tile(np.clip(np.linspace(-0.5, 1.5, 200, dtype=np.float32), 0, 1), (64, 1))
     hair = np.repeat(np.float32([[0], [1]]), 4, 0)
-    widened = FilledFrame(united, {}, hair).widen()
+    widened = widen_map(united, hair)
     assert np.allclose(widened[united % 1 == 0], united[united % 1 == 0], atol=1e-6)
     assert (united[0] > 0.5).sum() < (widened[0] > 0.5).sum() < (widened[-1] > 0.5).sum()

@@ -75,7 +75,7 @@ def test_a_frame_with_a_small_close_up_is_all_detail(is_on, expected):
 
 def test_the_stream_blends_detail_into_the_frames_of_the_tracker(color_sam, monkeypatch):
     """The stand-in for detail erases all, so the box keeps what the weight of the quality leaves."""
-    monkeypatch.setattr("isomer.objects.tracking.filling.FilledFrame.widen", lambda filled: filled.united)
+    monkeypatch.setattr("isomer.stream.tracked_intervals.widen_map", lambda united, hair: united)
     frames = [frame for frame, _ in render_boxes([MovingBox(RED, (70, 90), lambda n: (40 + n, 50))], 3)]
     segmenter = Segmenter(backend=ColorBackend(), quality="best", tracking=448, detail=0, size=128)
     segmenter._stream._networks.detail = Mock(side_effect=lambda _, rough, *__: 0 * rough)

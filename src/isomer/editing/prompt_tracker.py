@@ -15,6 +15,7 @@ from isomer.flow.key_frames import create_rough_flow, select_key_frames
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou, probability_from_uint8, to_logits, touched_regions
+from isomer.networks.hair import widen_map
 from isomer.networks.sam2 import Sam2
 from isomer.objects.geometry import cell_at, draw_box, draw_points
 from isomer.objects.tracking.close_up import CERTAIN, prefer_large
@@ -100,7 +101,8 @@ class PromptTracker(KeyFrameTracker):
 
         start = next(iter(outlines))
         first = self.begin(start, outlines[start], outlines[start] > 0)
-        yield TrackedFrame(start, self.unite([first], start))
+        finished = self.finish([first], start)
+        yield TrackedFrame(start, widen_map(finished.united, finished.hair))
         budget, sides = create_budget(self._preset), {}
         for direction in 1, -1:
             positions = self.shot.positions[self.shot.positions.index(start) :: direction]

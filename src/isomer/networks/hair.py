@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.flow.warp import resize_map
 from isomer.masks import Probability, to_probability
 from isomer.weights import NETWORKS
 
@@ -20,6 +21,7 @@ UNKNOWN_HAIR = 128
 _POWER = 1.5  # lowers doubtful answers, which are mostly bare skin or dark cloth
 _REACH = 1.0  # cells over which the object's answer spreads beyond its outline
 _NEAR = np.ones((11, 11), np.uint8)  # pixels of a map of hair around an object, for which its answer holds
+_OFFSET, _HAIR_OFFSET = 0.4, 1.2  # logit that is added to a finished map, and what hair adds to that
 
 
 def read_hair(network: str, features: NDArray[np.float32]) -> Probability:
@@ -53,6 +55,13 @@ def forget_far_hair(hair: cv2.typing.MatLike, objects: cv2.typing.MatLike) -> Pr
     """Return a map of hair that is unknown far from its objects, where a user may select others."""
     unknown, is_near = np.float32(UNKNOWN_HAIR / 255), cv2.dilate((objects > 0.1).astype(np.float32), _NEAR)
     return np.asarray(unknown + cv2.blur(is_near, (3, 3)) * (hair - unknown), np.float32)
+
+
+def widen_map(probability: Probability, hair: Probability | None) -> Probability:
+    """Return a finished map for the edge network. The outlines of the other networks run inside hair, fur and blur."""
+    hair = np.full((1, 1), UNKNOWN_HAIR / 255, np.float32) if hair is None else hair
+    raised = probability * resize_map(np.exp(_OFFSET + _HAIR_OFFSET * hair), *probability.shape)
+    return np.asarray(raised / (raised + 1 - probability), np.float32)
 
 
 @cache

@@ -13,6 +13,7 @@ from isomer.flow.interpolation import interpolate_frame
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, find_outline, probability_to_uint8
 from isomer.media import Frame
+from isomer.networks.hair import widen_map
 from isomer.stream import map_memory
 from isomer.stream.detail import DetailRefiner, KnownMap
 from isomer.stream.faint_objects import add_faint_objects
@@ -107,7 +108,7 @@ def measure_doubt(first: Probability, last: Probability, between: IntermediateFr
 def _to_frame_maps(
     frame: Frame, maps: list[Probability], hair: Probability | None, starts_shot: bool = False
 ) -> FrameMaps:
-    values = [probability_to_uint8(probability) for probability in maps]
+    values = [probability_to_uint8(united if hair is None else widen_map(united, hair)) for united in maps]
     return FrameMaps(
         frame, values[-1], values[0], starts_shot, hair=None if hair is None else probability_to_uint8(hair)
     )

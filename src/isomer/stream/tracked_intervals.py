@@ -12,6 +12,7 @@ from isomer.flow.frame_window import HeldFrames
 from isomer.flow.warp import resize_map
 from isomer.masks import probability_to_uint8, to_probability
 from isomer.media import Frame, LabelMap
+from isomer.networks.hair import widen_map
 from isomer.objects.tracking.filling import FilledFrame, Filler, FinishedFrame
 from isomer.objects.tracking.track import Track
 from isomer.objects.video_objects import label_shape
@@ -71,10 +72,10 @@ def fill_interval(filler: Filler, interval: Interval) -> list[FrameMaps]:
     groups = [_fill_group(filler, interval, keys) for keys in interval.keys]
     maps: list[FrameMaps] = []
     for position, (main, *bystanders) in zip(interval.positions, zip(*groups, strict=True), strict=True):
-        widened = main.widen()
+        widened = widen_map(main.united, main.hair)
         values = main_values = probability_to_uint8(widened)
         if any(others.united.any() for others in bystanders):
-            values = probability_to_uint8(widened + bystanders[0].widen())
+            values = probability_to_uint8(widened + widen_map(bystanders[0].united, bystanders[0].hair))
         frame, starts_shot = interval.frames.frame(position), interval.starts_shot and not maps
         owners = None if interval.owners is None else _find_owners(interval.owners, [main, *bystanders], frame)
         hair = None if main.hair is None else probability_to_uint8(main.hair)

@@ -31,7 +31,6 @@ from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
 
 _FLOW_WEIGHT = 1.5  # of the logits that the flow brings, where it is reliable; they have twice the resolution
-_OFFSET, _HAIR_OFFSET = 0.4, 1.2  # logit that is added to a finished map, and what hair adds to that
 _TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
 _HAIR_CELL = 8  # side of a pixel of the map of hair, in those of the other maps
@@ -123,12 +122,6 @@ class FilledFrame(NamedTuple):
     united: Probability
     objects: Mapping[Track, Probability]  # of those that were asked for, without detail
     hair: Probability | None  # see `FinishedFrame.hair`
-
-    def widen(self) -> Probability:
-        """Return the map of all objects for the edge network. SAM 2's outline runs inside hair, fur and motion blur."""
-        hair = np.full((1, 1), UNKNOWN_HAIR / 255, np.float32) if self.hair is None else self.hair
-        raised = self.united * resize_map(np.exp(_OFFSET + _HAIR_OFFSET * hair), *self.united.shape)
-        return np.asarray(raised / (raised + 1 - self.united), np.float32)
 
 
 class Filler:

@@ -10,6 +10,7 @@ import numpy as np
 from isomer.flow.frame_window import HeldFrames
 from isomer.masks import Mask, Probability, iou
 from isomer.media import Frame
+from isomer.networks.hair import widen_map
 from isomer.networks.sam2 import SIDE, SMALL_SIDE, Memory, load_sam2
 from isomer.objects.geometry import box_around, spread_points
 from isomer.objects.tracking.close_up import CloseUp, place_window
@@ -45,7 +46,8 @@ def map_by_tracker(rng: np.random.Generator, images: Sequence[Image], mask: Mask
     tracker.advance([track], 0, last, mask)
     keys = tracker.finish([track], 0), tracker.finish([track], last)
     filler = Filler()
-    return [filled.widen() for filled in [*filler(frames, *keys), filler.draw(frames, keys[1])][:2]]
+    filled = [*filler(frames, *keys), filler.draw(frames, keys[1])]
+    return [widen_map(united, hair) for united, _, hair in filled[:2]]
 
 
 def _outline(image: Image, mask: Mask, side: int) -> Memory:
