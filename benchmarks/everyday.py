@@ -14,6 +14,7 @@ import argparse
 import sys
 import tempfile
 import time
+from itertools import pairwise
 from pathlib import Path
 from statistics import fmean
 from typing import NamedTuple
@@ -21,10 +22,10 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 from numpy.typing import NDArray
-from options import Flicker
 
 from isomer.cli.main import main as run_command
-from isomer.media import open_frames
+from isomer.flow import DISFlow
+from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.objects.rules import RULES, SPARSE, TRACKING
 
@@ -35,6 +36,7 @@ WHOLE = 0.9
 """J that every scored frame of a whole clip reaches."""
 OPTIONAL = 64
 """Value of the pixels in a true mask that are not scored."""
+_AT_REST = 1e-3  # flow of a resting pixel, at most, as a fraction of the diagonal
 _TILE = (160, 120)  # size of a frame on the sheet, as (width, height)
 _GREEN, _BLUE, _RED = (0, 177, 64), (40, 90, 255), (255, 40, 40)
 
@@ -67,17 +69,25 @@ def score(clip: Path, masks: list[Mask]) -> ClipScore:
         index: _jaccard(masks[index] & (values != OPTIONAL), values > 127) for index, values in sorted(labels.items())
     }
     worst = min(scores, key=scores.__getitem__)
-    frames, flicker = list(open_frames(clip)), Flicker()
-    for frame, mask in zip(frames, masks, strict=True):
-        flicker.step(frame, mask)
-
+    frames = list(open_frames(clip))
     shown = np.linspace(0, len(frames) - 1, 5).round().astype(int)
     tiles = [_paint(frames[index].image, ~masks[index], _GREEN) for index in shown]
     missing = _paint(frames[worst].image, truth[worst] & ~masks[worst], _BLUE)
     tiles.append(_paint(missing, masks[worst] & ~truth[worst], _RED))
     row = np.hstack([_fit(tile) for tile in tiles])
     cv2.putText(row, f"{clip.stem} {100 * scores[worst]:.0f}", (3, 13), cv2.FONT_HERSHEY_PLAIN, 1, (255, 255, 255))
-    return ClipScore(fmean(scores.values()), scores[worst], flicker.changed / max(flicker.resting, 1), row)
+    return ClipScore(fmean(scores.values()), scores[worst], measure_flicker(frames, masks), row)
+
+
+def measure_flicker(frames: list[Frame], masks: list[Mask]) -> float:
+    """Return the fraction of the resting pixels whose mask changes from one frame to the next."""
+    estimate, changed, resting = DISFlow(), 0, 0
+    for (before, last), (frame, mask) in pairwise(zip(frames, masks, strict=True)):
+        flow = estimate(before, frame)
+        speed = cv2.resize(np.hypot(flow[..., 0], flow[..., 1]), mask.shape[::-1]) / np.hypot(*flow.shape[:2])
+        changed += int((mask != last)[speed < _AT_REST].sum())
+        resting += int((speed < _AT_REST).sum())
+    return changed / max(resting, 1)
 
 
 def _jaccard(mask: Mask, truth: Mask) -> float:

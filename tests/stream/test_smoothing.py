@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence, KeyFrameInterval
 from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
-from isomer.stream.map_memory import RULES
+from isomer.stream.map_memory import PERSISTENCE
 from isomer.stream.smoothing import smooth
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
@@ -54,7 +54,7 @@ def test_full_confidence_gives_the_mean_of_neighboring_maps_and_of_fading_earlie
     keys = [(None, constant(0.2)), (static_interval, constant(0.8)), (static_interval, constant(0.5))]
     probabilities = smooth_maps(keys, 1)
     for probability, expected in zip(
-        probabilities, (0.5, 0.5, (0.5 + 0.8 + RULES.persistence * 0.2) / (2 + RULES.persistence)), strict=True
+        probabilities, (0.5, 0.5, (0.5 + 0.8 + PERSISTENCE * 0.2) / (2 + PERSISTENCE)), strict=True
     ):
         np.testing.assert_allclose(probability, expected, atol=1e-6)
         assert probability.dtype == np.float32
@@ -72,7 +72,7 @@ def test_neighboring_maps_are_warped_along_the_flow(grid: int, tolerance: float)
     inner = (slice(5, 35), slice(10, 50))
     np.testing.assert_allclose(first[inner], np.roll(blob, -4, axis=1)[inner] / 3, atol=tolerance)
     np.testing.assert_allclose(middle[inner], blob[inner] / 2, atol=1e-5)  # its neighbors are empty
-    np.testing.assert_allclose(last[inner], np.roll(blob, 4, axis=1)[inner] / (3 + RULES.persistence), atol=tolerance)
+    np.testing.assert_allclose(last[inner], np.roll(blob, 4, axis=1)[inner] / (3 + PERSISTENCE), atol=tolerance)
 
 
 def test_neighbors_are_weighted_by_confidence() -> None:

@@ -19,8 +19,8 @@ from isomer.masks import Window, join_windows, locate_window
 from isomer.media.images.decoded import Image
 from isomer.media.images.yuv import LUMA
 from isomer.networks.edges import SLOPE_UNIT, TILE, compute_trust
-from isomer.stream import map_memory
 
+_MAX_CHANGE = 8  # levels by which any 8 x 8 cells of a tile at rest may change on average
 _CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
 _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which the last alpha is not trusted
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
@@ -41,7 +41,7 @@ class Tile(NamedTuple):
         if (now := inputs[self.window]).shape != self.inputs.shape:  # the finer grid has become smaller
             return False
         change = cv2.resize(cv2.absdiff(now, self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
-        return bool((change * _CHANGE_WEIGHTS).max() <= map_memory.RULES.max_tile_change)
+        return bool((change * _CHANGE_WEIGHTS).max() <= _MAX_CHANGE)
 
     def follow(self, inputs: Image) -> NDArray[np.float32]:
         """Return the outputs for these inputs: alpha changes with luma."""

@@ -14,12 +14,12 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Probability, find_outline, probability_to_uint8
 from isomer.media import Frame
 from isomer.networks.hair import widen_map
-from isomer.stream import map_memory
-from isomer.stream.detail import DetailRefiner, KnownMap
+from isomer.stream.detail import MAX_OUTLINE_DOUBT, DetailRefiner, KnownMap
 from isomer.stream.faint_objects import add_faint_objects
 from isomer.stream.frame_maps import FrameMaps
 from isomer.stream.key_intervals import KeyFrame
 from isomer.stream.main_object import keep_main_object
+from isomer.stream.map_memory import carry
 from isomer.system.timing import timed
 
 
@@ -81,7 +81,7 @@ def _refine(
 
 @timed("interpolation")
 def _fill(refiner: DetailRefiner, between: IntermediateFrame, first: _KeyMap, last: _KeyMap) -> Probability:
-    if not refiner.is_on or measure_doubt(first.detailed, last.detailed, between) <= map_memory.RULES.max_outline_doubt:
+    if not refiner.is_on or measure_doubt(first.detailed, last.detailed, between) <= MAX_OUTLINE_DOUBT:
         return interpolate_frame(first.detailed, last.detailed, between)
     rough = interpolate_frame(first.rough, last.rough, between)
     links = between.to_before, between.to_after
@@ -100,7 +100,7 @@ def _pair_maps(before: list[_KeyMap], after: list[_KeyMap], link: Correspondence
 def measure_doubt(first: Probability, last: Probability, between: IntermediateFrame) -> float:
     """Return the outline's mean of 1 minus the confidence of the flow to the better key frame; 0 without one."""
     nearer = (first, between.to_before) if between.position < 0.5 else (last, between.to_after)
-    probability = map_memory.carry(*nearer)
+    probability = carry(*nearer)
     outline = find_outline(probability >= 0.5)
     return cv2.mean(1 - np.maximum(between.to_before.confidence, between.to_after.confidence), outline)[0]
 

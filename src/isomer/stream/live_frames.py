@@ -18,8 +18,8 @@ from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_STEP, is_slow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Probability, probability_to_uint8
 from isomer.media import Frame
-from isomer.stream import map_memory
 from isomer.stream.frame_maps import FrameMaps
+from isomer.stream.map_memory import PERSISTENCE, carry, has_changed
 
 _HELD_RESULTS = np.float32(4)  # results of the networks for which a changed place stays covered
 _CHANGE_MARGIN = np.ones((9, 9), np.uint8)  # pixels of the flow around a change that are covered with it
@@ -108,17 +108,17 @@ def _follow_shot(
         previous, gray = gray, matcher.gray(frame)
         step, distance = matcher.link(gray, previous), distance + 1
         to_known, to_requested = extend(to_known, step), extend(to_requested, step)
-        probability = map_memory.carry(known, to_known)
+        probability = carry(known, to_known)
         if pending and pending.done():
             if unseen:
                 unseen.add_result()
-            weight = np.float32(map_memory.RULES.persistence) * to_known.confidence
-            newest = map_memory.carry(pending.result(), to_requested)
+            weight = PERSISTENCE * to_known.confidence
+            newest = carry(pending.result(), to_requested)
             probability = (newest + weight * probability) / (1 + weight)
             known, to_known, pending = probability, None, None
         if unseen:
             unseen.add_frame(step, to_requested)
-        if not pending and (distance >= MAX_KEY_DISTANCE or map_memory.has_changed(probability, to_requested)):
+        if not pending and (distance >= MAX_KEY_DISTANCE or has_changed(probability, to_requested)):
             pending = submit(Request(frame, recent[0 if is_slow(step.flow) else -1], to_requested, distance))
             to_requested, distance = None, 0
         recent.append(frame)

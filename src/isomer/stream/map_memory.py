@@ -24,24 +24,10 @@ from isomer.stream.screen_text import leave_out_page
 from isomer.stream.second_opinion import AppearanceFunction, add_logits, follow_logits
 from isomer.system.timing import timed
 
-
-@dataclass(frozen=True)
-class MemoryRules:
-    """The tuned values of the memory; `benchmarks/options.py` measures each."""
-
-    # changed area of the picture, as a fraction of the object's area, above which the main network runs again
-    max_picture_change: float = 0.1
-    # changed fraction of the object above which the appearance network runs again
-    max_object_change: float = 0.35
-    # factor by which the weight of an earlier map falls with each key frame, where nothing changes
-    persistence: float = 0.6
-    # mean doubt of the flow on the outline, in [0, 1], above which an intermediate frame gets detail of its own
-    max_outline_doubt: float = 0.2
-    # mean change of any 8 x 8 cells of a tile, in levels of 255, above which the edge network runs on it again
-    max_tile_change: float = 8
-
-
-RULES = MemoryRules()
+PERSISTENCE = np.float32(0.6)
+"""Factor by which the weight of an earlier map falls with each key frame, where nothing changes."""
+_MAX_PICTURE_CHANGE = 0.1  # changed area, as a fraction of that of the object, above which the main network runs again
+_MAX_OBJECT_CHANGE = 0.35  # changed fraction of the object above which the appearance network runs again
 
 
 @dataclass
@@ -131,13 +117,13 @@ class MapMemory:
         assert self._opinion is not None
         link, logits = self._opinion.advance(backward, frames), self._opinion.result
         is_object = (carry(logits, link) > 0) | (carry(self._last_map, backward) >= 0.5)
-        is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > RULES.max_object_change
+        is_stale = is_object.any() and 1 - link.confidence[is_object].mean() > _MAX_OBJECT_CHANGE
         return None if is_stale else follow_logits(logits, link)
 
 
 def has_changed(probability: Probability, link: Correspondence) -> bool:
     """Return whether a map is stale. A change anywhere in the picture counts, because somebody may walk in."""
-    return bool(1 - link.confidence.mean() > RULES.max_picture_change * (probability >= 0.5).mean())
+    return bool(1 - link.confidence.mean() > _MAX_PICTURE_CHANGE * (probability >= 0.5).mean())
 
 
 def carry(values: NDArray[np.float32], link: Correspondence) -> NDArray[np.float32]:

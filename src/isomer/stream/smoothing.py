@@ -15,8 +15,8 @@ from numpy.typing import NDArray
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability
-from isomer.stream import map_memory
 from isomer.stream.key_intervals import KeyFrame
+from isomer.stream.map_memory import PERSISTENCE
 from isomer.system.timing import timed
 
 _Sum = NDArray[np.float32]
@@ -61,7 +61,7 @@ def add_next(
 
 
 def _remember(earlier: list[_Sum], latest: _Sum, is_anchor: bool) -> list[_Sum]:
-    faded = [np.float32(map_memory.RULES.persistence) * total for total in earlier]
+    faded = [PERSISTENCE * total for total in earlier]
     return [latest, *faded] if is_anchor or not faded else [latest + faded[0], *faded[1:]]
 
 

@@ -11,8 +11,7 @@ from isomer.flow.interpolation import Interpolator
 from isomer.flow.warp import locate_sources, look_up, resize_map
 from isomer.masks import Probability, find_outline, label_regions, remove_regions
 from isomer.objects.tracking.filling import Detail, PreviousFrame
-from isomer.stream.detail import DetailRefiner, KnownMap
-from isomer.stream.map_memory import RULES
+from isomer.stream.detail import MAX_OUTLINE_DOUBT, DetailRefiner, KnownMap
 from isomer.system.timing import timed
 
 _DISAGREEMENT_WEIGHT = 3  # by which the weight of detail grows where the maps of both sides disagree
@@ -54,7 +53,7 @@ class TrackedDetail(Detail):
         carried = interpolator.carry(before, after)
         rough = interpolator.draw_object(before, after, carried)
         doubt = 1 - interpolator.crop(interpolator.between.measure_reliability())
-        if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= RULES.max_outline_doubt:
+        if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= MAX_OUTLINE_DOUBT:
             return interpolator.paste(rough)
         rough = _remove_specks(rough)
         disagreement = cv2.blur(cv2.dilate(cv2.absdiff(*carried), _NEAR), _NEAR.shape)
