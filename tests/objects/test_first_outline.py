@@ -42,6 +42,34 @@ def test_the_outline_in_a_detectors_box_has_no_hole_that_points_close():
     np.testing.assert_array_equal(logits > 0, BODY)
 
 
+class Repeating:
+    """A close-up that answers with the first logits if they have the middle of the prompt, and else with the last."""
+
+    def __init__(self, *answers):
+        self.answers = answers
+
+    def decode(self, add=(), remove=(), box=None):
+        x, y, width, height = box or (*add[0], 0, 0)
+        is_first = self.answers[0][cell_at((x + width / 2, y + height / 2), BODY.shape)] > 0
+        return [Candidate(np.float32(self.answers[0 if is_first else -1]), 0.9)] * 4
+
+
+@pytest.mark.parametrize(("logit", "is_closed"), [(-0.4, True), (-2.0, False)], ids=["undecided", "a true gap"])
+def test_a_first_outline_keeps_only_the_holes_that_the_network_is_sure_of(logit, is_closed):
+    logits, shown = np.where(BODY, 8.0, -8.0), BODY.copy()
+    logits[20:28, 40:48], shown[20:28, 40:48] = logit, False
+    (outline,) = outline_objects(Repeating(logits), shown, shown, shown.sum())
+    np.testing.assert_array_equal(outline > 0, BODY if is_closed else shown)
+
+
+def test_a_whole_that_has_most_of_an_earlier_object_gets_all_of_it():
+    driver, head, tractor = np.zeros((3, *BODY.shape), bool)
+    driver[5:45, 50:70], head[5:17, 50:70], tractor[45:85, 10:110] = True, True, True
+    close_up, shown = Repeating(np.where(driver, 8, -8), np.where(tractor | driver & ~head, 8, -8)), driver | tractor
+    (outline,) = outline_objects(close_up, shown, shown, shown.sum(), [[Detection(box_around(driver), {"person": 1})]])
+    np.testing.assert_array_equal(outline > 0, shown)
+
+
 class PersonWithMug:
     """A close-up in which a box has both, and one point the body, or the mug, or also the body if it is a hand."""
 

@@ -126,6 +126,16 @@ def test_after_an_armchair_a_second_piece_is_cut_only_if_the_votes_deny_most_of_
     assert kept == [True, False, not is_cut]
 
 
+@pytest.mark.parametrize(("left", "is_disputed"), [(40, True), (70, False)], ids=["at the side", "inside"])
+def test_the_votes_cut_no_hole_into_an_object(left, is_disputed):
+    body = np.zeros((180, 320), bool)
+    body[20:160, 40:140] = True
+    vote = np.float32(body)
+    vote[60:100, left : left + 30] = 0
+    bodies = dict.fromkeys(range(5), body)
+    assert Dispute(dict.fromkeys(bodies, vote), bodies, bodies, is_missing=False).is_serious == is_disputed
+
+
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):
     class Unsure(ColorBackend):
         def start(self, frames, flows):

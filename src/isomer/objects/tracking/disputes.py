@@ -19,6 +19,7 @@ from isomer.objects.geometry import box_around, contact, coverage, distance_to, 
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp
 from isomer.objects.tracking.newcomers import rank_frames
+from isomer.objects.tracking.outline import close_doubtful_holes
 
 # Probability from which on a vote clearly shows a pixel, and up to which it clearly does not. A hole in an object is
 # worse than a piece of a chair, and so is harder to ask for.
@@ -31,6 +32,7 @@ _SURE = 0.8  # median probability of a thing in the vote in which it is outlined
 # The same in all votes, for a thing that sticks out and for one that the objects enclose. Votes are coarse, so they
 # also show a gap between limbs, but less surely than a cup before a shirt.
 _FREE, _ENCLOSED = 0.5, 0.95
+_HOLE = 0.8  # contact with the object from which on a region is not cut: SAM 2 sees gaps better than the votes
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
 _MIN_AREA = 0.005  # of a disputed region beyond that seam, as a fraction of that of the object
 _MIN_FIT = 0.3  # IoU of a disputed region with the change that SAM 2 proposes for it
@@ -80,7 +82,9 @@ class Dispute:
         pieces = close_up.decode(points, box=box_around(region)) + close_up.decode(points[:1])
         if self.is_missing:
             thing = _fit([piece.logits for piece in pieces if coverage(mask, piece.mask) < 0.5], region, ~mask)
-            return thing if thing is not None and self._measure_vote({self.clearest: thing > 0}) > _SURE else None
+            if thing is None or self._measure_vote({self.clearest: thing > 0}) <= _SURE:
+                return None
+            return close_doubtful_holes(thing)
         # The region is a piece of the object's outline, as a shadow is, or has one of its own, as an armchair has.
         wholes = close_up.decode(spread_points(mask & ~region, 3), points, box_around(mask & ~region))
         excess = _fit([-whole.logits for whole in wholes] + [piece.logits for piece in pieces], region, mask)
@@ -130,7 +134,9 @@ class Dispute:
         areas = np.bincount(cores[is_clear & (cores > 0)])
         for number in np.argsort(-areas, kind="stable")[: TRACKING.max_things]:
             if areas[number] > _MIN_AREA * np.count_nonzero(mask):
-                yield disputed & (distance_to(cores == number) <= seam + 1)
+                region = disputed & (distance_to(cores == number) <= seam + 1)
+                if self.is_missing or contact(region, mask & ~region) < _HOLE:
+                    yield region
 
 
 def _measure_seam(mask: Mask) -> float:

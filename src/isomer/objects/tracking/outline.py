@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import cv2
 import numpy as np
 
 from isomer.masks import Logits, Mask, iou, touched_regions
@@ -35,6 +36,7 @@ _MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the m
 _BOX_MARGIN = 0.12  # by which the map may widen a box, as a fraction of the square root of its area
 _MAX_VOTE = 3  # logit up to which one mask counts in a mean, so that it cannot outweigh all others
 _MAP_WEIGHT = 1.0  # logit that a map adds to that mean
+_UNDECIDED = 0.9  # size of a logit below which SAM 2 is undecided
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
 
 
@@ -91,13 +93,25 @@ def outline_objects(
         logits = _outline_region(close_up, shown, region)
         mask = logits > 0
         if np.count_nonzero(mask & free) > max(TRACKING.min_support * np.count_nonzero(mask & ~taken), min_area / 2):
-            objects = [*(other for other in objects if coverage(mask, other > 0) < RULES.same_mask), logits]
+            # SAM 2 may be undecided whether a tractor has its driver, and would stay so in all frames.
+            parts = [other for other in objects if coverage(mask, other > 0) > 0.5]
+            objects = [*(other for other in objects if coverage(mask, other > 0) <= 0.5), np.max([logits, *parts], 0)]
             free, taken = subtract(free, mask), taken | mask
         else:
             free = free & ~region
     if not objects and np.count_nonzero(first) > total_area / 2:  # SAM 2 can track what it does not find by itself
         return [np.where(first, CERTAIN, -CERTAIN)]
-    return objects
+    return list(map(close_doubtful_holes, objects))
+
+
+def close_doubtful_holes(logits: Logits) -> Logits:
+    """Return an outline without the holes that SAM 2 is undecided about; it sees true gaps clearly.
+
+    The memory of an outline counts as certain, so each hole in it would be found again in every frame.
+    """
+    _, holes = cv2.connectedComponents((logits <= 0).view(np.uint8), connectivity=4)
+    is_doubtful = np.bincount(holes.ravel(), logits.ravel() + _UNDECIDED) > 0
+    return np.where(is_doubtful[holes] & (holes > 0), np.float32(_UNDECIDED), logits)
 
 
 def _widen(box: Box, free: Mask) -> Box:
