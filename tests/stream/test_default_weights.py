@@ -9,6 +9,7 @@ import pytest
 
 from isomer import Segmenter
 from isomer.masks import iou
+from isomer.media import open_frames
 from isomer.metrics import RegionSimilarity
 from isomer.synthetic.car_scene import draw_scene
 from isomer.synthetic.clip import SceneSource
@@ -42,3 +43,10 @@ def test_default_weights_find_a_plain_square_that_moves(grain: int) -> None:
     images = [np.where(mask[..., None], np.uint8([220, 60, 40]), background) for mask in masks]
     for frame, mask in zip(Segmenter(quality="fast")(images), masks, strict=True):
         assert iou(frame.mask(), mask) > 0.8
+
+
+def test_the_fast_quality_keeps_a_second_car_that_hardly_moves_against_the_road() -> None:
+    """Programs of early releases expect both cars of this video."""
+    video = Path(__file__).parents[1] / "compat" / "stored" / "r2" / "cars.mp4"
+    mask = list(Segmenter(quality="fast")(open_frames(video)))[12].mask()
+    assert [mask[138, 100], mask[138, 195], mask[143, 255]] == [True, False, True]

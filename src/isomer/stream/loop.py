@@ -24,7 +24,7 @@ from isomer.objects.tracking.named import Search
 from isomer.options import SegmenterOptions
 from isomer.runtime.machine import count_workers, usable_cores
 from isomer.stream.cropping import CroppedFrame
-from isomer.stream.faint_objects import add_all_traces, add_faint_objects
+from isomer.stream.faint_objects import add_all_traces, add_faint_objects, add_twins
 from isomer.stream.frame_maps import FrameMaps
 from isomer.stream.interpolated_frames import interpolate_frames
 from isomer.stream.key_intervals import KeyFrame, group_by_key_frame
@@ -132,7 +132,11 @@ class VideoLoop(Stages):
         """Take the main network's maps of the key frames, and fill in the frames between them."""
         networks, preset = self._networks, self._preset
 
-        def recall(key: KeyFrame, predict: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
+        def recall(key: KeyFrame, run_network: Callable[[], Probability]) -> tuple[KeyFrame, Probability]:
+            def predict() -> Probability:
+                rough, features = run_network(), networks.features
+                return add_twins(rough, features.recall(key.network_input.images[0])) if features else rough
+
             backward = key.interval.backward if key.interval and not key.is_anchor else None
             probability = self._memory.update(key.network_input, predict, backward, key.distance)
             hair = self._memory.find_hair(key.network_input, networks.features) if networks.features else None
