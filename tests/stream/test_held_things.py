@@ -126,14 +126,18 @@ def test_after_an_armchair_a_second_piece_is_cut_only_if_the_votes_deny_most_of_
     assert kept == [True, False, not is_cut]
 
 
-@pytest.mark.parametrize(("left", "is_disputed"), [(40, True), (70, False)], ids=["at the side", "inside"])
-def test_the_votes_cut_no_hole_into_an_object(left, is_disputed):
-    body = np.zeros((180, 320), bool)
-    body[20:160, 40:140] = True
-    vote = np.float32(body)
-    vote[60:100, left : left + 30] = 0
-    bodies = dict.fromkeys(range(5), body)
-    assert Dispute(dict.fromkeys(bodies, vote), bodies, bodies, is_missing=False).is_serious == is_disputed
+@pytest.mark.parametrize(
+    ("left", "color", "is_false"),
+    [(70, RED, True), (70, BLUE, False), (40, RED, False)],
+    ids=["shirt", "gap", "at the side"],
+)
+def test_the_votes_cut_a_hole_only_where_the_background_shows(left, color, is_false):
+    body, denied = np.zeros((2, 180, 320), bool)
+    body[20:160, 40:140] = denied[60:100, left : left + 30] = True
+    image = np.uint8(np.where(body[..., None], RED, BLUE))
+    image[denied] = color
+    dispute = Dispute({0: np.float32(body & ~denied)}, {0: body}, {0: body}, is_missing=False)
+    assert dispute.is_false_hole(image, dispute.regions[0][0]) == is_false
 
 
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):

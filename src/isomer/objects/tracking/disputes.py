@@ -13,8 +13,10 @@ from statistics import median
 
 import cv2
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, Probability, iou, touched_regions
+from isomer.objects.color_histogram import count_colors, normalize_counts, quantize_colors
 from isomer.objects.geometry import box_around, contact, coverage, distance_to, spread_points
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp
@@ -32,7 +34,8 @@ _SURE = 0.8  # median probability of a thing in the vote in which it is outlined
 # The same in all votes, for a thing that sticks out and for one that the objects enclose. Votes are coarse, so they
 # also show a gap between limbs, but less surely than a cup before a shirt.
 _FREE, _ENCLOSED = 0.5, 0.95
-_HOLE = 0.8  # contact with the object from which on a region is not cut: SAM 2 sees gaps better than the votes
+_HOLE = 0.8  # contact with the object from which on a region would be a hole in it
+_AROUND = 0.1  # fraction of the diagonal up to which the background around an object may show through a hole
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
 _MIN_AREA = 0.005  # of a disputed region beyond that seam, as a fraction of that of the object
 _MIN_FIT = 0.3  # IoU of a disputed region with the change that SAM 2 proposes for it
@@ -69,6 +72,18 @@ class Dispute:
     def clearest(self) -> int:
         """Position of the vote in which to outline the regions."""
         return rank_frames({n: int(np.count_nonzero(regions)) for n, regions in self.regions.items()})[0]
+
+    def is_false_hole(self, image: NDArray[np.uint8], region: Mask) -> bool:
+        """Whether a region of the clearest vote lies within the object and has its colors, given that frame's image.
+
+        The votes see the road through a wheel, but they also take the middle of a white shirt for a wall.
+        """
+        vote, mask, drawn = (maps[self.clearest] for maps in (self.votes, self.masks, self.drawn))
+        if contact(region, mask & ~region) < _HOLE:
+            return False
+        colors, around = quantize_colors(image, mask.shape), distance_to(mask) < _AROUND * np.hypot(*mask.shape)
+        own, other = (normalize_counts(count_colors(colors[area])) for area in (mask & (vote > 0.5), around & ~drawn))
+        return coverage((own > other)[colors], region) > 0.5
 
     def outline(self, close_up: CloseUp, logits: Logits, region: Mask) -> Logits | None:
         """Return the missing thing, or the object without its excess; None if SAM 2 finds no such outline.
@@ -134,9 +149,7 @@ class Dispute:
         areas = np.bincount(cores[is_clear & (cores > 0)])
         for number in np.argsort(-areas, kind="stable")[: TRACKING.max_things]:
             if areas[number] > _MIN_AREA * np.count_nonzero(mask):
-                region = disputed & (distance_to(cores == number) <= seam + 1)
-                if self.is_missing or contact(region, mask & ~region) < _HOLE:
-                    yield region
+                yield disputed & (distance_to(cores == number) <= seam + 1)
 
 
 def _measure_seam(mask: Mask) -> float:

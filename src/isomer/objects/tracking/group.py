@@ -348,6 +348,8 @@ class ObjectGroup:
 
     def _cut(self, track: Track, dispute: Dispute, region: Mask) -> bool:
         """Take a region from an object, if that settles the dispute; return whether it does."""
+        if dispute.is_false_hole(self.tracker.frames.image(dispute.clearest), region):
+            return False
         if new := self._settle(track, dispute, region):
             # The frames before the first key frame are finished, so the change begins after it.
             new.forget(lambda n: n not in track.logits or n == self.votes.keys[0] > 0)
