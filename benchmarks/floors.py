@@ -4,8 +4,8 @@
 
 DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh` and `clips`. A score holds
 if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*. With `--against`, the command of an
-installation of version 0.6.0, the limits on processor time are checked too, as the set `time`. The exit code is 1 if a
-floor or a limit is broken. Floors that no release has reached yet are shown, but do not set it.
+installation of version 0.6.0, the limits on processor time are checked too, as the set `time`; that needs `ffmpeg`. The
+exit code is 1 if a floor or a limit is broken. Floors that no release has reached yet are shown, but do not set it.
 """
 
 from __future__ import annotations

@@ -12,7 +12,6 @@ from __future__ import annotations
 import argparse
 import os
 import shlex
-import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
@@ -51,9 +50,9 @@ class Growth(NamedTuple):
 def make_video(folder: Path, frames: int, size: str = "854:480") -> Path:
     """Return a video that repeats the example."""
     scaled, video = folder / "scaled.mp4", folder / "video.mp4"
-    subprocess.run([*_FFMPEG, "-i", str(_CLIP), "-vf", f"scale={size}", "-bf", "0", str(scaled)], check=True)
+    measure_command([*_FFMPEG, "-i", str(_CLIP), "-vf", f"scale={size}", "-bf", "0", str(scaled)])
     repeat = ["-stream_loop", "-1", "-i", str(scaled), "-c", "copy", "-frames", str(frames)]
-    subprocess.run([*_FFMPEG, *repeat, str(video)], check=True)
+    measure_command([*_FFMPEG, *repeat, str(video)])
     return video
 
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -71,6 +72,9 @@ class CommandRun(NamedTuple):
 
 def measure_command(command: list[str]) -> CommandRun:
     """Run a command and return its time and memory."""
+    if not shutil.which(command[0]):
+        print(f"{command[0]}: no such command; install it", file=sys.stderr)
+        sys.exit(2)
     start = time.perf_counter()
     process = subprocess.Popen(command)
     _, status, usage = os.wait4(process.pid, 0)
@@ -97,7 +101,7 @@ def join_clips(clips: list[Path], frames: int, size: str, path: Path) -> None:
             graph += f"split[to{index}],reverse[fro{index}];[to{index}][fro{index}]concat,loop=-1:{2 * count},"
         graph += f"trim=end_frame={frames},{fit}[v{index}];"
     graph += "".join(f"[v{index}]" for index in range(len(clips))) + f"concat={len(clips)},setpts=N/30/TB"
-    subprocess.run([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", path], check=True)
+    measure_command([*command, "-filter_complex", graph, "-r", "30", "-an", "-preset", "superfast", str(path)])
 
 
 def job_arguments(job: Job, paths: dict[str, object]) -> list[str]:

@@ -154,6 +154,14 @@ def test_bad_input_gives_one_line(tmp_path, monkeypatch, capsys, script, argumen
     assert message in line
 
 
+def test_a_missing_ffmpeg_gives_one_line(tmp_path, monkeypatch, capsys) -> None:
+    video = write_video(tmp_path)
+    monkeypatch.setenv("PATH", "")
+    with pytest.raises(SystemExit, match="2"):
+        speed.join_clips([video], 3, "64x48", tmp_path / "joined.mp4")
+    assert capsys.readouterr().err == "ffmpeg: no such command; install it\n"
+
+
 @pytest.mark.parametrize(("width", "code", "verdict"), [(100, 0, "holds"), (80, 1, "**broken**")])
 def test_a_broken_floor_sets_the_exit_code(tmp_path, capsys, width, code, verdict) -> None:
     write_video(tmp_path / "whole")
