@@ -29,7 +29,6 @@ _COMPANION = 0.08  # fraction with a second object in the mask
 _SHADOW = 0.25  # fraction with a shadow or a reflection
 _OCCLUDED = 0.12  # fraction with poles or twigs in front, of those that are far from the camera
 _PRINTED = 0.35  # fraction of all samples with prints, badges and straps on the object
-_PLAIN = 0.2  # fraction in which one color of the object turns white or black, as a plain shirt is in video
 _BLURRED = 0.4  # fraction whose map is mostly the blurred mask: a tracker's maps have all parts, and no wrong ones
 _NEAR = 0.35  # share of the frame from which on a close-up is of an object near the camera
 _MIN_IOU = 0.55  # of a rough map with the mask; below it the map shows another object, which is no matter of detail
@@ -58,8 +57,6 @@ class CloseUpSampler:
         sample, layers = _close_up(rng, self._frames if rng.random() < _FRAMES else self._images, side), None
         if sample.cues is None or rng.random() > _UNCHANGED:
             sample, layers = self._compose(rng, sample)
-        if rng.random() < _PLAIN:
-            sample = _make_plain(rng, sample)
         if rng.random() < _PRINTED:
             sample = _decorate(rng, sample, self._other(rng, side).image)
         image, mask, rough, cues, share = sample
@@ -132,26 +129,6 @@ def _close_up(rng: np.random.Generator, examples: Sequence[Example], side: int) 
     warp = partial(warp_image, matrix=turn @ np.diag([*scale, 1]), size=(side, side))
     share *= float(np.prod(wider / size))
     return Example(warp(image), warp(mask), warp(rough), None if cues is None else warp(cues), share)
-
-
-def _make_plain(rng: np.random.Generator, sample: Example) -> Example:
-    """Return a sample whose object is white or black where it had one color.
-
-    In photographs, most plain white is a backdrop. Without these samples the network cuts holes into white shirts.
-    """
-    image, mask, *_ = sample
-    inner = cv2.erode(mask, np.ones((5, 5), np.uint8)) > 127
-    if not inner.any():
-        return sample
-    difference = cv2.medianBlur(image, 3).astype(np.float32) - rng.choice(image[inner])
-    is_alike = np.clip(3 - 2 * np.linalg.norm(difference, axis=2) / rng.uniform(40, 110), 0, 1)
-    # A rim of the old color would give the outline away.
-    is_alike = np.maximum(is_alike * inner, cv2.dilate(is_alike * inner, np.ones((7, 7), np.uint8)) * ~inner)
-    alpha = is_alike * cv2.addWeighted(mask, 0.4, cv2.dilate(mask, np.ones((3, 3), np.uint8)), 0.6, 0)
-    tone = rng.uniform(215, 265) if rng.random() < 0.75 else rng.uniform(0, 35)
-    folds = rng.uniform(0.05, 0.6) * difference.mean(2, keepdims=True).clip(-50, 50)
-    plain = np.clip(tone + rng.normal(0, 3, 3) + folds, 0, 255).astype(np.uint8)
-    return sample._replace(image=_blend(image, plain, alpha.astype(np.uint8)))
 
 
 def _decorate(rng: np.random.Generator, sample: Example, other: Image) -> Example:
