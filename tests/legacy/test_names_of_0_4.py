@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import numpy as np
 import pytest
@@ -44,8 +45,9 @@ def store_square(results: Any, count: int = 3) -> Any:
 
 @pytest.fixture(scope="module")
 def cars() -> list[SegmentedFrame]:
-    """Three frames of two cars, without IDs."""
-    return list(Segmenter(quality="fast")(list(open_frames(STORED / "cars.mp4"))[:3]))
+    """Frames whose maps lack the second car, as they lack any bystander that is no twin of the main object."""
+    with patch("isomer.stream.loop.add_twins", lambda probability, _: probability):
+        return list(Segmenter(quality="fast")(list(open_frames(STORED / "cars.mp4"))[:3]))
 
 
 def test_convert_takes_t_for_threshold() -> None:
