@@ -78,7 +78,7 @@ class Dispute:
 
         The votes see the road through a wheel, but they also take the middle of a white shirt for a wall.
         """
-        vote, mask, drawn = (maps[self.clearest] for maps in (self.votes, self.masks, self.drawn))
+        vote, mask, drawn = self.votes[self.clearest], self.masks[self.clearest], self.drawn[self.clearest]
         if contact(region, mask & ~region) < _HOLE:
             return False
         colors, around = quantize_colors(image, mask.shape), distance_to(mask) < _AROUND * np.hypot(*mask.shape)
