@@ -16,7 +16,8 @@ _THIN = 0.015  # fraction of the diagonal; thinner traces are noise, or fringes 
 _MIN_AREA = 0.3  # of a trace, as a fraction of the area of all objects; smaller ones are mostly bits of scenery
 _MAX_SPECK = 0.05  # part of that area that a trace may have; one with more is the fringe of an object
 _CLEAR_TRACE = 0.01  # probability from which on a thick trace may be a face, whatever its size and place
-_TWIN_AREA, _TWIN_LIKENESS = 0.5, 0.75  # of a twin: as `_MIN_AREA`, and the cosine of its features and the objects'
+_TWIN_AREA = 0.5  # least area of a twin, as a fraction of that of all objects
+_TWIN_LIKENESS = 0.75  # least cosine between its features and theirs
 _PROBABILITY = np.float32(0.9)  # that a bystander gets
 
 
