@@ -36,6 +36,7 @@ class QualityPreset:
     key_detail: float = 0.0
     memories: int = 1  # number of recent key frames by which the tracker finds an object
     has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
+    heeds_votes: bool = False  # whether the main network's maps decide where the tracker is unsure
     has_ropes: bool = False  # whether taut ropes and rods are sought
     max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
 
@@ -69,6 +70,7 @@ QUALITY_PRESETS = {
         memories=3,
         max_gap=0.5,
         has_dense_keys=True,
+        heeds_votes=True,
         has_ropes=True,
     ),
 }

@@ -122,10 +122,10 @@ class VideoLoop(Stages):
         filler = Filler(TrackedDetail(networks.detail, preset.key_detail), None if is_generous else networks.sam)
         filled = self.map(partial(fill_interval, filler), timed_items("tracking", intervals), count_workers())
         maps: Iterator[FrameMaps] = chain.from_iterable(filled)
+        if not is_generous:  # hiding keeps every part
+            maps = take_medians(maps)
         if preset.has_ropes:
             maps = add_ropes(self.prefetch(maps), in_part)
-        elif not is_generous:  # hiding keeps every part
-            maps = take_medians(maps)
         return (item._replace(frame=self._fetch(item.frame)) for item in islice(maps, max(task.start - first, 0), None))
 
     def interpolate(self, frames: Iterator[Frame]) -> Iterator[FrameMaps]:

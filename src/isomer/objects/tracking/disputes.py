@@ -1,7 +1,7 @@
 """Votes correct outlines: where several of them clearly disagree with an object, SAM 2 outlines that place again.
 
 What the object lacks becomes a *thing* with a track of its own, because SAM 2 soon drops a club from the mask of a
-golfer. What it has in excess is cut off. The votes only give the points: they are too coarse and unsteady for a mask.
+golfer. What it has in excess is cut off. Here the votes only give points: alone, they are too coarse for a mask.
 """
 
 from __future__ import annotations
@@ -68,9 +68,12 @@ class Dispute:
         count, fraction = _MIN_MISSING if self.is_missing else _MIN_EXCESS
         return len(self.regions) >= max(count, fraction * len(self.masks)) and min(self.regions) < median(self.masks)
 
-    @property
+    @cached_property
     def clearest(self) -> int:
-        """Position of the vote in which to outline the regions."""
+        """Position of the vote in which to outline the regions. For a thing it is the one that is surest of them."""
+        masks = {n: np.any(regions, 0) for n, regions in self.regions.items()}
+        if self.is_missing:
+            return max(masks, key=lambda n: float(self.votes[n][masks[n]].mean()))
         return rank_frames({n: int(np.count_nonzero(regions)) for n, regions in self.regions.items()})[0]
 
     def is_false_hole(self, image: NDArray[np.uint8], region: Mask) -> bool:

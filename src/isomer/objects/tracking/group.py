@@ -46,6 +46,7 @@ class ObjectGroup:
         max_objects: Number of objects at one time that the votes may begin.
         saves_time: Whether to skip the finer close-up for a candidate that SAM 2 and the votes draw alike.
         is_generous: Whether later candidates get the full close-up at once; otherwise they first pass on small ones.
+        heeds_votes: Whether the votes decide where SAM 2 is unsure, so that its small mistakes do not last.
 
     Attributes:
         tracker: The same tracker.
@@ -64,12 +65,14 @@ class ObjectGroup:
         max_objects: int = TRACKING.max_objects,
         saves_time: bool = False,
         is_generous: bool = True,
+        heeds_votes: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.is_overfull, self.prompted = False, set[int]()
         self._waiting = WaitingKeys(tracker, select)
         self.tracker, self.votes, self._in_front, self._detect = tracker, self._waiting.votes, in_front, detect
         self._max_objects, self._saves_time, self._is_generous = max_objects, saves_time, is_generous
+        self._heeds_votes = heeds_votes
         self._refused: dict[int, Mask] = {}  # by position: regions whose candidates were refused
         self._needs_votes = False  # whether a large new region had too few votes in the last choice
         self._is_chosen = False  # whether the shot has had an object
@@ -84,7 +87,9 @@ class ObjectGroup:
 
     def advance(self, source: int, target: int) -> None:
         """Track the objects into the next key frame."""
-        self.tracker.advance(self.tracks, source, target)
+        if self.tracks and self._heeds_votes:
+            self.votes.collect(TRACKING.vote_interval, skips_calm=True)
+        self.tracker.advance(self.tracks, source, target, vote=self._get_heeded_vote(target))
         self._check_jumps(self.tracks, source, target)
 
     def choose(self, is_end: bool) -> None:
@@ -153,6 +158,9 @@ class ObjectGroup:
         """Whether the votes show these objects beyond doubt, and nothing else."""
         self.votes.collect(TRACKING.vote_interval)
         return all(self.gather(track).is_beyond_doubt for track in self.tracks) and self._agrees_with_votes()
+
+    def _get_heeded_vote(self, position: int) -> Probability | None:
+        return self.votes[position] if self._heeds_votes and position in self.votes.positions else None
 
     def _count_voted(self) -> int:
         return sum(track.name is None and not track.holder for track in self.tracks)
@@ -372,7 +380,8 @@ class ObjectGroup:
 
     def _step(self, tracks: Sequence[Track], source: int, target: int) -> None:
         """Track new objects into a key frame that the others have reached."""
-        self.tracker.advance(tracks, source, target, self.tracker.unite(self.tracks, target) > 0.5, is_known=True)
+        drawn = self.tracker.unite(self.tracks, target) > 0.5
+        self.tracker.advance(tracks, source, target, drawn, is_known=True, vote=self._get_heeded_vote(target))
         self._check_jumps(tracks, source, target)
 
     def _check_jumps(self, tracks: Sequence[Track], source: int, target: int) -> None:

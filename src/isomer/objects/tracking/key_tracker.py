@@ -23,6 +23,7 @@ from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.snapshots import Snapshot, is_scenery
 from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
+from isomer.objects.tracking.votes import heed_vote
 from isomer.system.prefetch import check_stop
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 3 MB each at the usual size
@@ -109,6 +110,7 @@ class KeyFrameTracker:
         *,
         is_known: bool = False,
         beyond: int | None = None,
+        vote: Probability | None = None,
     ) -> None:
         """Find objects in a frame.
 
@@ -119,6 +121,7 @@ class KeyFrameTracker:
             around: Where they may be, beside where they were and where the flow takes them.
             is_known: Whether other objects have reached the frame, whose close-up may serve again.
             beyond: Position of a key frame on the other side that they have reached too, if there is one.
+            vote: The frame's vote, for the objects that votes have begun; see `heed_vote`.
         """
         check_stop()
         if not tracks or is_blank(self.frames.frame(target).decoded):
@@ -155,6 +158,9 @@ class KeyFrameTracker:
                 logits = proposal.logits
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
                     logits = logits + inertia * carried[track].clip(*_LAST_LOGITS)
+                if vote is not None and not track.holder and track.name is None:
+                    is_taken = np.any([other.logits > proposal.logits for other in proposals if other], 0)
+                    logits = heed_vote(logits, vote, is_taken)
                 if beyond is not None:
                     logits = self._hindsight.revise(track.logits | {target: logits}, [target, beyond])
                 track.logits[target] = logits

@@ -1,4 +1,4 @@
-"""The votes of a proposer: its maps in some of the key frames that wait. They choose objects, and draw nothing."""
+"""The votes of a proposer: its maps in some of the key frames that wait. They choose objects and correct them."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ import numpy as np
 
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Probability
+from isomer.masks import Logits, Mask, Probability
+from isomer.objects.geometry import coverage
 from isomer.objects.rules import TRACKING
 from isomer.system.prefetch import check_stop
 
@@ -20,6 +21,21 @@ Propose = Callable[[], Probability]
 MIN_VOTES = 5
 """Number of votes that a short shot should get; it gets fewer if its key frames are unevenly spaced."""
 _NEIGHBORS = 2  # votes on each side that go into an average
+_SURE, _MIN_SHOWN = 0.85, 0.75  # probability of a sure pixel, and the fraction of an object that a vote must be sure of
+_WEIGHT, _MAX_LOGIT = 0.5, 5  # of a vote in an object's logits; limited, so that what SAM 2 is sure of stays
+_TINY = 1e-4  # distance of a probability from 0 and 1, where logits are infinite
+
+
+def heed_vote(logits: Logits, vote: Probability, is_taken: Mask) -> Logits:
+    """Return an object's logits with a vote added, which decides where SAM 2 is unsure.
+
+    The vote adds nothing to pixels that are taken by other objects, and has no say if it doubts the object itself.
+    """
+    if coverage(vote > _SURE, logits > 0) < _MIN_SHOWN:
+        return logits
+    vote = vote.clip(_TINY, 1 - _TINY)
+    opinion = np.log(vote / (1 - vote)).clip(-_MAX_LOGIT, _MAX_LOGIT)
+    return np.asarray(logits + _WEIGHT * np.where(is_taken, np.minimum(opinion, 0), opinion), np.float32)
 
 
 class Votes:
