@@ -376,7 +376,8 @@ class ObjectGroup:
 
     def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
         masks = track.read_masks(self.votes.positions)
-        return Dispute({n: self.votes[n] for n in masks}, masks, {n: self._unite(n) for n in masks}, is_missing)
+        votes, drawn = {n: self.votes[n] for n in masks}, {n: self._unite(n) for n in masks}
+        return Dispute(votes, masks, drawn, is_missing, self._heeds_votes)
 
     def _step(self, tracks: Sequence[Track], source: int, target: int) -> None:
         """Track new objects into a key frame that the others have reached."""
