@@ -31,7 +31,8 @@ def main() -> None:
     states = [network.state_dict() for network in networks]
     for name, tensor in mean.state_dict().items():
         tensor.copy_(torch.stack([state[name].double() for state in states]).mean(0))
-    mean.state_dict()["decode_head.linear_saliency_pred.bias"].add_(arguments.bias)
+    last_layer = "predict" if mean.config.head == "pyramid" else "linear_saliency_pred"
+    mean.state_dict()[f"decode_head.{last_layer}.bias"].add_(arguments.bias)
     metadata = {"mean": " and ".join(path.name for path in arguments.checkpoints)}
     save_model(mean, arguments.out, metadata, half=arguments.half)
 
