@@ -64,6 +64,17 @@ def test_a_held_thing_is_in_the_mask_and_joins_the_body(photographs, monkeypatch
     assert np.median(growths) > 20
 
 
+def test_some_held_things_are_large_and_the_fingers_stay_in_front(photographs, monkeypatch) -> None:
+    sizes = []
+    for plain, body, frame, _ in render_pairs(photographs, monkeypatch, "_HELD"):
+        is_changed = np.abs(frame - plain).max(2) > 10
+        is_skin = cv2.erode((plain == SKIN).all(2).view(np.uint8), np.ones((3, 3))) > 0
+        for x, y in np.int32(find_hands(plain.astype(np.uint8), body * np.uint8(255))):
+            assert not (is_changed & is_skin)[y - 2 : y + 3, x - 2 : x + 3].any()
+        sizes.append(is_changed.sum() / body.sum())
+    assert max(sizes) > 0.3
+
+
 @pytest.mark.parametrize(("name", "covers_body"), [("_TOUCHED", False), ("_NAME_BAR", True)])
 def test_things_behind_a_body_and_a_name_bar_leave_its_mask_alone(photographs, monkeypatch, name, covers_body) -> None:
     inside, outside = [], []

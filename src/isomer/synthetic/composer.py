@@ -114,7 +114,7 @@ class _Builder:
         if is_person and rng.random() < _HELD:
             self.add_held(body)
         if is_living and rng.random() < _FOREGROUND:
-            self.add_foreground()
+            self.add_foreground(may_be_thing=not is_person)
         overlay = props.draw_name_bar(rng, self.size) if is_person and rng.random() < _NAME_BAR else None
         if self.kinds[lead] == "animal" and rng.random() < _PETTED:
             for _ in range(rng.integers(1, 3)):
@@ -276,23 +276,23 @@ class _Builder:
             point = np.argmin(np.abs(rows - top - height * rng.uniform(0.4, 0.9)) + 3 * rng.random(len(rows)))
             grip = float(columns[point]), float(rows[point])
         if draw < 0.5:
-            side = extent * np.exp(rng.uniform(-1.9, -0.5))
-            thing = self.place(self.read("thing")[0], side, (grip[0], grip[1] - 0.3 * side), rng.normal(0, 0.4))
+            side, group = extent * np.exp(rng.uniform(-1.9, 0)), "thing" if rng.random() < 0.85 else "animal"
+            x, y = grip + side * rng.uniform(-0.3, 0.3, 2)
+            thing = self.place(self.read(group)[0], side, (x, y), rng.normal(0, 0.4))
             image, alpha = thing.image, thing.alpha
-        elif draw < 0.82:
+        elif draw < 0.75:
             outward = np.arctan2(grip[1] - top - 0.3 * height, grip[0] - left - width / 2)
-            image, alpha = (
-                self.create_surface(),
-                props.draw_rod(rng, self.size, grip, outward + rng.normal(0, 1.2), extent),
-            )
+            alpha = props.draw_rod(rng, self.size, grip, outward + rng.normal(0, 1.2), extent)
+            image = self.create_print(alpha) if rng.random() < 0.25 else self.create_surface()
         else:
-            sides = extent * np.exp(rng.uniform(-2, -0.5)) * np.array([1, rng.uniform(0.5, 1.6)])
-            center = grip + 0.35 * sides * rng.uniform(-1, 1, 2)
+            sides = extent * np.exp(rng.uniform(-1.8, -0.35)) * np.array([1, rng.uniform(0.4, 1.4)])
+            center = grip + 0.45 * sides * rng.uniform(-1, 1, 2)
             alpha = props.draw_board(self.size, tuple(center), tuple(sides), rng.normal(0, 0.4), rng.uniform(0, 0.15))
-            image = self.create_surface()
-        if grip in hands:  # the fingers lie before the thing
-            fingers = props.draw_board(self.size, grip, (0.08 * extent, 0.08 * extent), 0, 0.45)
-            alpha = np.asarray(cv2.subtract(alpha, np.minimum(fingers, body.alpha)), np.uint8)
+            image = self.create_print(alpha) if rng.random() < 0.6 else self.create_surface()
+        for hand in hands:  # the fingers lie before the thing
+            fingers = props.draw_board(self.size, hand, (extent * rng.uniform(0.08, 0.3),) * 2, 0, 0.45)
+            fingers = np.minimum(fingers, body.alpha) * props.find_skin(body.image)
+            alpha = np.asarray(cv2.subtract(alpha, cv2.blur(fingers, (3, 3))), np.uint8)
         self.sprites.append(Sprite(image, alpha, (body.foot[0], body.foot[1] + 0.1), body.owner))
 
     def draw_approach(self, body: Sprite) -> tuple[Point, Point]:
@@ -326,15 +326,19 @@ class _Builder:
                 return
 
     def add_behind(self, walls: list[Image], body: Sprite) -> None:
-        """Paint a seat, a picture, a pole or a cutout onto the images behind a body, so that it touches the body."""
+        """Paint a picture, a seat, a mat, a pole or a cutout onto the images behind a body, so that the two touch."""
         rng, (left, top, width, height) = self.rng, cv2.boundingRect(body.alpha)
         extent, draw = (width * height) ** 0.5, rng.random()
         beside = left + width * (0.5 + rng.choice((-1, 1)) * rng.uniform(0.35, 0.9)), top + height * rng.uniform(0, 0.4)
         if draw < 0.3:
             self.hang_picture(walls, beside, extent * rng.uniform(0.35, 1))
             return
-        if draw < 0.7:
+        if draw < 0.6:
             image, alpha = self.create_surface(), props.draw_seat(rng, self.size, (left, top, width, height))
+        elif draw < 0.72:
+            below = left + width * rng.uniform(0.3, 0.7), top + height * rng.uniform(0.9, 1)
+            sides = max(width, extent) * rng.uniform(1.3, 2.5), extent * rng.uniform(0.2, 0.5)
+            image, alpha = self.create_surface(), props.draw_board(self.size, below, sides, rng.normal(0, 0.04), 0.1)
         elif draw < 0.85:
             sides, angle = (2.0 * max(self.size), extent * rng.uniform(0.02, 0.08)), np.pi / 2 * rng.integers(2)
             image, alpha = (
@@ -358,12 +362,12 @@ class _Builder:
         for wall in walls:
             props.hang_picture(wall, picture, place, border, color)
 
-    def add_foreground(self) -> None:
-        """Add something large at the lower border, such as a cushion or a table."""
+    def add_foreground(self, *, may_be_thing: bool) -> None:
+        """Add something large at the lower border, such as a table. Before a person, a thing would look held."""
         rng, (width, height) = self.rng, self.size
         center = width * rng.uniform(0.1, 0.9), height * rng.uniform(0.85, 1.1)
         cutout, kind = self.read("thing")
-        if kind == "thing" and rng.random() < 0.35:
+        if may_be_thing and kind == "thing" and rng.random() < 0.35:
             sprite = self.place(cutout, self.draw_extent(0.6, 1.2), center, rng.normal(0, 0.3))
             image, alpha = sprite.image, sprite.alpha
         else:
@@ -376,6 +380,14 @@ class _Builder:
     def create_surface(self) -> Image:
         """Return the colors of a drawn thing."""
         return props.draw_paint(self.rng, self.size) if self.rng.random() < 0.5 else self.create_material()
+
+    def create_print(self, alpha: Image) -> Image:
+        """Return a page or a photograph that fills a mask. Otherwise all that is printed would hang on a wall."""
+        rng, image, place = self.rng, props.draw_paint(self.rng, self.size), cv2.boundingRect(alpha)
+        if alpha.any():
+            picture = props.draw_slide(rng, self.size) if rng.random() < 0.5 else self.read("any")[0].image
+            props.hang_picture(image, picture, (place[0], place[1], place[2], place[3]))
+        return image
 
     def create_material(self) -> Image:
         """Return the cloth of a thing or the fur of an animal, enlarged. Without a shape it is no object."""

@@ -24,6 +24,7 @@ _FIRST_FRAMES = 64  # size of the pool at the first step
 # Further frames of all sizes that stay in use. A run that goes on without its cache computes only these again.
 _MAX_FRAMES = 800
 _DEGRADED = 0.5  # fraction of the flows that are estimated on frames with blur, noise or compression
+_OVEREXPOSED = 0.1  # fraction of the frames in which light clothes lose their folds, and look like a white wall
 
 # Two frames, the mask of all objects in the first, that of the main ones, and the files.
 _Pair = tuple[Image, Image, NDArray[np.uint8], NDArray[np.uint8], tuple[str, ...]]
@@ -66,6 +67,8 @@ class PooledSamples(TrainingSamples):
         (first,) = degrade(frame_rng, first)
         if frame_rng.random() < data.recolor:
             first = recolor(frame_rng, first, objects)
+        if frame_rng.random() < _OVEREXPOSED:
+            first = np.minimum(first * np.float32(frame_rng.uniform(1.3, 2.2)), 255).astype(np.uint8)
         if frame_rng.random() < data.clutter and self.scenes:
             texture = self.scenes.backgrounds[int(frame_rng.integers(len(self.scenes.backgrounds)))]
             first, visible = add_clutter(frame_rng, first, objects, read_image(texture))
