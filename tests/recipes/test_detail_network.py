@@ -12,6 +12,7 @@ from isomer.recipes.detail.rough_maps import Example, ImagePredictor  # noqa: E4
 from isomer.recipes.detail.samples import CloseUpSampler, simulate_last  # noqa: E402
 from isomer.recipes.detail.train import train  # noqa: E402
 from isomer.synthetic.car_scene import draw_scene  # noqa: E402
+from isomer.training.simulated_motion import simulate_motion  # noqa: E402
 
 
 def create_sampler():
@@ -35,6 +36,22 @@ def test_simulated_motion_shows_on_the_object():
     sampler, rng = create_sampler(), np.random.default_rng(0)
     samples = [sampler(rng, 96).present for _ in range(30)]
     assert np.median([cues[mask > 127, 1].mean() - cues[mask < 128, 1].mean() for _, mask, _, cues, _ in samples]) > 10
+
+
+def test_the_flow_carries_the_maps_of_simulated_key_frames_and_loses_fast_parts():
+    rng = np.random.default_rng(0)
+    image = cv2.resize(rng.integers(256, size=(24, 24, 3), dtype=np.uint8), (96, 96))
+    mask = cv2.circle(np.zeros((96, 96), np.uint8), (48, 48), 25, 255, -1)
+
+    def carry(speed):
+        motions = [simulate_motion(rng, image, [(mask, speed)], mask) for _ in range(20)]
+        return np.concatenate([motion.carry_maps(96) for motion in motions], 1)
+
+    assert np.median([iou(255 * values, mask) for values in carry(0)[0]]) > 0.95
+    maps, confidences = carry(1)
+    assert 0.6 < np.median([iou(255 * values, mask) for values in maps]) < 0.95
+    is_wrong = (maps > 0.5) != (mask > 0)
+    assert confidences[is_wrong].mean() < confidences[~is_wrong].mean() - 0.2
 
 
 def test_the_last_result_is_often_missing_or_wrong():

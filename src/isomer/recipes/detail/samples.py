@@ -18,10 +18,13 @@ from isomer.recipes.detail.rough_maps import Example
 from isomer.synthetic.motion import similarity
 from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
-from isomer.training.simulated_motion import simulate_cues, smooth_noise
+from isomer.training.simulated_motion import simulate_motion, smooth_noise
 
-_FRAMES = 0.5  # fraction of the samples that are frames of a video
+_FRAMES = 0.2  # fraction of the samples that are frames of a video; there are few videos, and many photographs
 _UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated
+# Fraction of the composed samples that lie between two key frames, whose maps the flow brings; and the fraction of
+# these that have no rough map of their own.
+_BETWEEN, _FILLED = 0.65, 0.65
 _NO_MOTION = 0.1  # fraction without cues
 _CLUTTERED = 0.25  # fraction of the composed samples before another background: most photographs have plain ones
 _BYSTANDER = 0.35  # fraction with other objects beside theirs, mostly behind it
@@ -41,6 +44,7 @@ class DetailSample(NamedTuple):
 
     present: Example
     earlier: Example
+    carried: NDArray[np.float32] | None = None  # the input `last` from two key frames, in place of the frame before
 
 
 class CloseUpSampler:
@@ -64,16 +68,21 @@ class CloseUpSampler:
             image = np.ascontiguousarray(image[..., rng.permutation(3)])
         image, earlier_image = degrade(rng, image, image)
         rough, earlier_rough = _spoil(rng, rough, share), _spoil(rng, rough, share)
+        carried = None
         if rng.random() < _NO_MOTION:
             cues = np.zeros((side, side, CUES), np.uint8)
         elif layers:
-            cues = simulate_cues(rng, image, layers, rough)
+            motion = simulate_motion(rng, image, layers, mask if rng.random() < 0.6 else earlier_rough)
+            if rng.random() < _BETWEEN:
+                filled, carried = _interpolate(rng, *motion.carry_maps(side))
+                rough = filled if rng.random() < _FILLED else rough
+            cues = motion.compute_cues(rough)
         return DetailSample(
-            Example(image, mask, rough, cues, share), Example(earlier_image, mask, earlier_rough, cues, share)
+            Example(image, mask, rough, cues, share), Example(earlier_image, mask, earlier_rough, cues, share), carried
         )
 
     def _compose(self, rng: np.random.Generator, sample: Example) -> tuple[Example, list[tuple[Image, float]]]:
-        """Return a sample with more things in it, and its layers for `simulate_cues`."""
+        """Return a sample with more things in it, and its layers for `simulate_motion`."""
         image, mask, rough, _, share = sample
         side, layers, shadow = len(image), [], np.zeros_like(mask)
         if rng.random() < _CLUTTERED:
@@ -158,6 +167,24 @@ def _decorate(rng: np.random.Generator, sample: Example, other: Image) -> Exampl
     return sample._replace(image=image, rough=rough)
 
 
+def _interpolate(
+    rng: np.random.Generator, maps: NDArray[np.float32], confidences: NDArray[np.float32]
+) -> tuple[Image, NDArray[np.float32]]:
+    """Return the rough map and the input `last` of a frame, given the maps that the flow brings from key frames."""
+    # Key frames are a little off, and the flow drifts, also where it is confident.
+    reach = rng.uniform(0.002, 0.02)
+    maps = np.stack([_displace(rng, values, reach) for values in maps])
+    weights = (confidences + 1e-3) * rng.uniform(0.2, 1, (len(maps), 1, 1))
+    last = (confidences * (2 * maps - 1)).sum(0) / np.maximum(confidences.sum(0), 1) * (rng.random() < 0.6)
+    return probability_to_uint8(np.average(maps, 0, weights).astype(np.float32)), np.asarray(last, np.float32)
+
+
+def _displace(rng: np.random.Generator, probability: NDArray[np.float32], reach: float) -> NDArray[np.float32]:
+    """Return a map whose parts have moved by about some fraction of its side."""
+    side = len(probability)
+    return warp_backward(probability, reach * side * np.dstack([smooth_noise(rng, side), smooth_noise(rng, side)]))
+
+
 def simulate_last(rng: np.random.Generator, result: NDArray[np.float32], mask: Image) -> NDArray[np.float32]:
     """Return the network's input `last`, from its probabilities for `DetailSample.earlier` and the true mask.
 
@@ -231,9 +258,8 @@ def _spoil(rng: np.random.Generator, rough: Image, share: float) -> Image:
         depth = (inside - outside) / side + rng.uniform(0.02, 0.07) * (noise - noise.clip(-0.5, 0.5))
         probability += np.float32(rng.uniform(0.6, 1)) * (np.clip(0.5 + 20 * depth.clip(-1, 1), 0, 1) - probability)
     if rng.random() < 0.6:
-        reach = rng.uniform(0.003, 0.025) * side
-        flows = (reach * np.dstack([smooth_noise(rng, side), smooth_noise(rng, side)]) for _ in range(2))
-        probability = np.mean([warp_backward(probability, flow) for flow in flows], 0)
+        reach = rng.uniform(0.003, 0.025)
+        probability = np.mean([_displace(rng, probability, reach) for _ in range(2)], 0)
     if rng.random() < 0.5 * rate:
         blurred = np.clip(cv2.GaussianBlur(probability, (0, 0), rng.uniform(0.003, 0.025) * side), 0.003, 0.997)
         logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * smooth_noise(rng, side)

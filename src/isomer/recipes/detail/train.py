@@ -88,14 +88,16 @@ def _compute_loss(network: DetailNetwork, samples: Sequence[DetailSample], input
 def to_inputs(
     samples: Sequence[DetailSample], network: DetailNetwork, rng: np.random.Generator
 ) -> dict[str, NDArray[Any]]:
-    """Return the inputs for a batch, by name; `last` is made of this network's result for the frame before."""
-    present, earlier = zip(*samples, strict=True)
-    side = len(present[0].image)
-    with torch.no_grad():
-        results = network(*map(torch.from_numpy, _stack(earlier, min(_EARLIER, side)).values())).sigmoid().numpy()
-    results = [resize_map(result, side // 2, side // 2) for result in results]
-    last = [simulate_last(rng, result, example.mask) for result, example in zip(results, present, strict=True)]
-    return _stack(present, side) | {"last": np.stack(last)}
+    """Return the inputs for a batch, by name; `last` is carried, or this network's result for the frame before."""
+    side = len(samples[0].present.image)
+    half = side // 2, side // 2
+    last = {n: resize_map(sample.carried, *half) for n, sample in enumerate(samples) if sample.carried is not None}
+    if earlier := {n: sample.earlier for n, sample in enumerate(samples) if n not in last}:
+        with torch.no_grad():
+            logits = network(*map(torch.from_numpy, _stack([*earlier.values()], min(_EARLIER, side)).values()))
+        for (n, example), result in zip(earlier.items(), logits.sigmoid().numpy(), strict=True):
+            last[n] = simulate_last(rng, resize_map(result, *half), example.mask)
+    return _stack([sample.present for sample in samples], side) | {"last": np.stack([last[n] for n in sorted(last)])}
 
 
 def _stack(examples: Sequence[Example], side: int) -> dict[str, NDArray[Any]]:
