@@ -51,6 +51,12 @@ def test_an_object_that_the_map_lacks_is_not_added(refiner):
     assert np.array_equal(rough, before)  # the next frames are interpolated from it
 
 
+def test_the_rough_map_keeps_its_weight(refiner):
+    image, _, rough = draw_figures(100)
+    mixed = DetailRefiner(224, rough_weight=0.25)(image, rough)
+    np.testing.assert_allclose(mixed, 0.25 * rough + 0.75 * refiner(image, rough), atol=1e-5)
+
+
 def test_outlines_stay_in_place_in_a_large_frame(refiner):
     image, mask, rough = draw_figures(500)
     refined = refiner(cv2.resize(image, (3201, 1199)), cv2.resize(rough, (341, 128)))

@@ -32,9 +32,9 @@ def test_a_vote_that_doubts_the_object_has_no_say():
     assert decide(1, 0, body_vote=0.6)
 
 
-@pytest.mark.parametrize(("quality", "is_kept"), [("best", True), ("default", False)])
-def test_a_foot_that_the_tracker_just_misses_is_kept_in_the_best_quality(color_sam, quality, is_kept):
-    frames, truths = zip(*render_boxes([MovingBox(BLUE, (100, 140), lambda _: (100, 20))], 60), strict=True)
+@pytest.mark.parametrize("quality", ["best", "default"])
+def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam, quality):
+    frames, truths = zip(*render_boxes([MovingBox(BLUE, (100, 140), lambda n: (20 + n, 20))], 120), strict=True)
     decode = color_sam.decode_batch
 
     def miss_the_foot(features, points):
@@ -52,4 +52,4 @@ def test_a_foot_that_the_tracker_just_misses_is_kept_in_the_best_quality(color_s
     ):
         masks = [frame.mask() for frame in segmenter([frame.image for frame in frames])]
     kept = [mask[145:155][truth[145:155] > 0].mean() for mask, truth in zip(masks, truths, strict=True)]
-    assert (np.mean(kept[24:48]) > 0.5) == is_kept
+    assert min(kept[:48]) < 0.5 < np.mean(kept[72:108])

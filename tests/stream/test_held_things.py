@@ -68,13 +68,13 @@ def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
     assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
 
 
-def test_where_votes_are_heeded_a_thing_is_outlined_in_the_one_that_is_surest_of_it():
+def test_a_thing_is_outlined_in_the_vote_that_is_surest_of_it():
     player, racket = np.zeros((2, 200, 300), bool)
     player[50:150, 20:80] = racket[90:120, 80:120] = True
     for surest in range(3):
         votes = {n: np.float32(player + (0.99 if n == surest else 0.75) * racket) for n in range(3)}
         players = dict.fromkeys(votes, player)
-        assert Dispute(votes, players, players, is_missing=True, is_heeded=True).clearest == surest
+        assert Dispute(votes, players, players, is_missing=True).clearest == surest
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,6 @@ class QualityPreset:
     key_detail: float = 0.0
     memories: int = 1  # number of recent key frames by which the tracker finds an object
     has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
-    heeds_votes: bool = False  # whether the main network's maps decide where the tracker is unsure
     has_ropes: bool = False  # whether taut ropes and rods are sought
     max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
 
@@ -44,6 +43,11 @@ class QualityPreset:
     def detail_network(self) -> str:
         """Name of the weights for `detail`; each was trained on the mistakes of its own main network."""
         return "free_detail" if self.model == DEFAULT_MODEL else "detail"
+
+    @property
+    def rough_weight(self) -> float:
+        """Weight that the model's maps keep beside detail, without the tracker. DINOv2 knows better what belongs."""
+        return 0.4 if self.model == DEFAULT_MODEL and not self.tracking else 0.0
 
     @property
     def has_faint_bystanders(self) -> bool:
@@ -70,7 +74,6 @@ QUALITY_PRESETS = {
         memories=3,
         max_gap=0.5,
         has_dense_keys=True,
-        heeds_votes=True,
         has_ropes=True,
     ),
 }

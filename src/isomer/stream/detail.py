@@ -38,11 +38,19 @@ class DetailRefiner:
         runtime: Backend, device and precision.
         name: Name of the weights.
         is_parallel: Whether several threads call it at once, each for one core.
+        rough_weight: Weight that the rough map keeps in the result.
     """
 
     def __init__(
-        self, size: int, runtime: Runtime = Runtime(), name: str = "free_detail", *, is_parallel: bool = False
+        self,
+        size: int,
+        runtime: Runtime = Runtime(),
+        name: str = "free_detail",
+        *,
+        is_parallel: bool = False,
+        rough_weight: float = 0.0,
     ) -> None:
+        self._rough_weight = np.float32(rough_weight)
         self._side, _ = network_size(1, 1, size, _STRIDE, fewest=2)
         streams = count_streams() if is_parallel else 1
         threads = streams if is_parallel else max(usable_cores() // 2, 1)  # the other stages need the rest
@@ -83,7 +91,8 @@ class DetailRefiner:
                 "last": _carry_known(known, rounded, self._side // 2)[None],
                 "share": np.array([part.size / refined.size], np.float32),
             }
-            part[:] = to_probability(resize_map(self._network(inputs)[0][0], *part.shape))
+            detailed = to_probability(resize_map(self._network(inputs)[0][0], *part.shape))
+            part[:] = detailed + self._rough_weight * (part - detailed)
         return refined
 
     def warm_up(self) -> None:

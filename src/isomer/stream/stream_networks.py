@@ -58,7 +58,13 @@ class StreamNetworks:
             self.features = FrameFeatures(runtime)
         side = max(min(preset.appearance, preset.size), MIN_APPEARANCE)  # it reads the input of the main network
         self.second_opinion = load_appearance_network(runtime, side) if preset.appearance else None
-        self.detail = DetailRefiner(preset.detail, runtime, preset.detail_network, is_parallel=bool(preset.tracking))
+        self.detail = DetailRefiner(
+            preset.detail,
+            runtime,
+            preset.detail_network,
+            is_parallel=bool(preset.tracking),
+            rough_weight=preset.rough_weight,
+        )
         self.sam = load_sam2(runtime) if preset.tracking else None
         seeks_objects = preset.tracking and preset.seeks_objects
         self.detect = try_detector(runtime, "quality best finds fewer things") if seeks_objects else None

@@ -175,8 +175,7 @@ class ShotTracking:
             is_generous=search.is_generous,
         )
         create_group = partial(ObjectGroup, saves_time=not self._pace.is_dense, is_generous=search.is_generous)
-        heeds_votes = preset.heeds_votes and not search.is_generous  # for hiding, votes may not take parts away
-        create_main = partial(create_group, select=keep_main_object, detect=search.detect, heeds_votes=heeds_votes)
+        create_main = partial(create_group, select=keep_main_object, detect=search.detect)
         main = (create_prompted or create_main)(create_tracker())
         self._groups = [main]
         if len(self._budgets) > 1:

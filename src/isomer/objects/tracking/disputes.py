@@ -50,14 +50,12 @@ class Dispute:
         masks: Its masks there.
         drawn: Those of all objects.
         is_missing: Whether the dispute is about what it lacks, or about what it has in excess.
-        is_heeded: Whether the masks already have a part of what the votes show; see `heed_vote`.
     """
 
     votes: Mapping[int, Probability]
     masks: Mapping[int, Mask]
     drawn: Mapping[int, Mask]
     is_missing: bool
-    is_heeded: bool = False
 
     @cached_property
     def regions(self) -> dict[int, list[Mask]]:
@@ -73,7 +71,7 @@ class Dispute:
     @cached_property
     def clearest(self) -> int:
         """Position of the vote in which to outline the regions."""
-        if self.is_missing and self.is_heeded:  # the regions are leftovers of a thing, so their size says little
+        if self.is_missing:  # its size says little: a racket may show only its edge, or the object may have a part
             masks = {n: np.any(regions, 0) for n, regions in self.regions.items()}
             return max(masks, key=lambda n: float(self.votes[n][masks[n]].mean()))
         return rank_frames({n: int(np.count_nonzero(regions)) for n, regions in self.regions.items()})[0]

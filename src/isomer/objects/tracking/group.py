@@ -45,8 +45,7 @@ class ObjectGroup:
         detect: Finds people and animals for first outlines; None for no detector.
         max_objects: Number of objects at one time that the votes may begin.
         saves_time: Whether to skip the finer close-up for a candidate that SAM 2 and the votes draw alike.
-        is_generous: Whether later candidates get the full close-up at once; otherwise they first pass on small ones.
-        heeds_votes: Whether the votes decide where SAM 2 is unsure, so that its small mistakes do not last.
+        is_generous: Whether votes may take no parts away, and later candidates need not pass on small close-ups first.
 
     Attributes:
         tracker: The same tracker.
@@ -65,14 +64,12 @@ class ObjectGroup:
         max_objects: int = TRACKING.max_objects,
         saves_time: bool = False,
         is_generous: bool = True,
-        heeds_votes: bool = False,
     ) -> None:
         self.tracks: list[Track] = []
         self.is_overfull, self.prompted = False, set[int]()
         self._waiting = WaitingKeys(tracker, select)
         self.tracker, self.votes, self._in_front, self._detect = tracker, self._waiting.votes, in_front, detect
         self._max_objects, self._saves_time, self._is_generous = max_objects, saves_time, is_generous
-        self._heeds_votes = heeds_votes
         self._refused: dict[int, Mask] = {}  # by position: regions whose candidates were refused
         self._needs_votes = False  # whether a large new region had too few votes in the last choice
         self._is_chosen = False  # whether the shot has had an object
@@ -86,10 +83,12 @@ class ObjectGroup:
         return not self.tracks or self._needs_votes or any(is_lost)
 
     def advance(self, source: int, target: int) -> None:
-        """Track the objects into the next key frame."""
-        if self.tracks and self._heeds_votes:
+        """Track the objects into the next key frame, where its vote decides what SAM 2 is unsure of."""
+        vote = None
+        if self.tracks and not (self._is_generous or self._in_front):  # the votes have only traces of bystanders
             self.votes.collect(TRACKING.vote_interval, skips_calm=True)
-        self.tracker.advance(self.tracks, source, target, vote=self._get_heeded_vote(target))
+            vote = self.votes[target] if target in self.votes.positions else None
+        self.tracker.advance(self.tracks, source, target, vote=vote)
         self._check_jumps(self.tracks, source, target)
 
     def choose(self, is_end: bool) -> None:
@@ -158,9 +157,6 @@ class ObjectGroup:
         """Whether the votes show these objects beyond doubt, and nothing else."""
         self.votes.collect(TRACKING.vote_interval)
         return all(self.gather(track).is_beyond_doubt for track in self.tracks) and self._agrees_with_votes()
-
-    def _get_heeded_vote(self, position: int) -> Probability | None:
-        return self.votes[position] if self._heeds_votes and position in self.votes.positions else None
 
     def _count_voted(self) -> int:
         return sum(track.name is None and not track.holder for track in self.tracks)
@@ -377,12 +373,15 @@ class ObjectGroup:
     def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
         masks = track.read_masks(self.votes.positions)
         votes, drawn = {n: self.votes[n] for n in masks}, {n: self._unite(n) for n in masks}
-        return Dispute(votes, masks, drawn, is_missing, self._heeds_votes)
+        return Dispute(votes, masks, drawn, is_missing)
 
     def _step(self, tracks: Sequence[Track], source: int, target: int) -> None:
-        """Track new objects into a key frame that the others have reached."""
+        """Track new objects into a key frame that the others have reached.
+
+        They do not heed its vote: that would hide the mistakes of a first outline from the disputes, which mend them.
+        """
         drawn = self.tracker.unite(self.tracks, target) > 0.5
-        self.tracker.advance(tracks, source, target, drawn, is_known=True, vote=self._get_heeded_vote(target))
+        self.tracker.advance(tracks, source, target, drawn, is_known=True)
         self._check_jumps(tracks, source, target)
 
     def _check_jumps(self, tracks: Sequence[Track], source: int, target: int) -> None:
