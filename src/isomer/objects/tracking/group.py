@@ -87,7 +87,7 @@ class ObjectGroup:
         vote = None
         if self.tracks and not (self._is_generous or self._in_front):  # the votes have only traces of bystanders
             self.votes.collect(TRACKING.vote_interval, skips_calm=True)
-            vote = self.votes[target] if target in self.votes.positions else None
+            vote = self.votes.get(target)
         self.tracker.advance(self.tracks, source, target, vote=vote)
         self._check_jumps(self.tracks, source, target)
 
@@ -109,10 +109,18 @@ class ObjectGroup:
             self._correct_outlines()
         self._is_chosen |= bool(self.tracks)
 
-    def trace(self, tracks: Sequence[Track], position: int) -> None:
-        """Track new objects from their key frame into all others that wait, back and forth."""
+    def trace(self, tracks: Sequence[Track], position: int, *, is_corrected: bool = False) -> None:
+        """Track new objects from their key frame into all others that wait, back and forth.
+
+        Only corrected ones heed the votes. That would hide the mistakes of a first outline from the disputes.
+        """
         for source, target in self._walk(position):
-            self._step(tracks, source, target)
+            drawn, vote = (
+                self.tracker.unite(self.tracks, target) > 0.5,
+                self.votes.get(target) if is_corrected else None,
+            )
+            self.tracker.advance(tracks, source, target, drawn, is_known=True, vote=vote)
+            self._check_jumps(tracks, source, target)
 
     def add(self, track: Track) -> Track:
         """Add a new object. From its first frame on, it replaces the objects that lie within it.
@@ -367,22 +375,13 @@ class ObjectGroup:
         if (logits := dispute.outline(close_up, track.logits[position], region)) is None:
             return None
         new = Track([close_up.memorize(logits)], {position: logits}, holder=track if dispute.is_missing else None)
-        self.trace([new], position)
+        self.trace([new], position, is_corrected=True)
         return new if dispute.is_settled_by(new.read_masks(dispute.masks)) else None
 
     def _find_dispute(self, track: Track, is_missing: bool) -> Dispute:
         masks = track.read_masks(self.votes.positions)
         votes, drawn = {n: self.votes[n] for n in masks}, {n: self._unite(n) for n in masks}
         return Dispute(votes, masks, drawn, is_missing)
-
-    def _step(self, tracks: Sequence[Track], source: int, target: int) -> None:
-        """Track new objects into a key frame that the others have reached.
-
-        They do not heed its vote: that would hide the mistakes of a first outline from the disputes, which mend them.
-        """
-        drawn = self.tracker.unite(self.tracks, target) > 0.5
-        self.tracker.advance(tracks, source, target, drawn, is_known=True)
-        self._check_jumps(tracks, source, target)
 
     def _check_jumps(self, tracks: Sequence[Track], source: int, target: int) -> None:
         """Remove objects from a key frame to which they may not jump: SAM 2 may have found something similar."""

@@ -21,7 +21,7 @@ Propose = Callable[[], Probability]
 MIN_VOTES = 5
 """Number of votes that a short shot should get; it gets fewer if its key frames are unevenly spaced."""
 _NEIGHBORS = 2  # votes on each side that go into an average
-_SURE, _MIN_SHOWN = 0.85, 0.75  # probability of a sure pixel, and the fraction of an object that a vote must be sure of
+_SURE = 0.85  # probability of a sure pixel
 _WEIGHT, _MAX_LOGIT = 0.5, 5  # of a vote in an object's logits; limited, so that what SAM 2 is sure of stays
 _TINY = 1e-4  # distance of a probability from 0 and 1, where logits are infinite
 
@@ -31,7 +31,7 @@ def heed_vote(logits: Logits, vote: Probability, is_taken: Mask) -> Logits:
 
     The vote adds nothing to pixels that are taken by other objects, and has no say if it doubts the object itself.
     """
-    if coverage(vote > _SURE, logits > 0) < _MIN_SHOWN:
+    if coverage(vote > _SURE, logits > 0) < TRACKING.min_support:
         return logits
     vote = vote.clip(_TINY, 1 - _TINY)
     opinion = np.log(vote / (1 - vote)).clip(-_MAX_LOGIT, _MAX_LOGIT)
@@ -56,6 +56,10 @@ class Votes:
         """Return the map of a key frame at the frames' `map_shape`; the proposer runs if it has not yet."""
         self._vote(position)
         return self._maps[position]
+
+    def get(self, position: int) -> Probability | None:
+        """Return the map of a key frame if the proposer has run on it."""
+        return self._maps.get(position)
 
     def add_key(self, position: int, propose: Propose, is_calm: bool = False) -> None:
         """Add a key frame. In a calm one, nothing has changed beside the objects since the last."""
