@@ -125,6 +125,7 @@ def test_a_batch_resumes_only_under_the_same_terms(color_network, capsys):
 
 
 @pytest.mark.heavy
+@pytest.mark.filterwarnings("ignore:frame 0. the click removes")  # that depends on what else the weights keep
 def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monkeypatch):
     opened, locate = set(), NetworkSpec.locate
     monkeypatch.setattr(NetworkSpec, "locate", lambda spec, ending: opened.add(spec.name) or locate(spec, ending))
