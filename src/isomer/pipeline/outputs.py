@@ -204,7 +204,7 @@ def _add_edges(
     """Yield the frames of `read_results` with their edges, which are computed unless the last output had the same."""
     maps, runtime = select_maps(results, options), Runtime.from_options(options)
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network).start_video()
+    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network, results.has_former_matting).start_video()
     compute_key = partial(_compute_edges_key, results, options)
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:

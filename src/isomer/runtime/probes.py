@@ -138,6 +138,7 @@ PROBES: dict[str, Callable[[], Inputs]] = {
     "detr": _detr,
     "dinov2": lambda: {"image": _image(84, 112)[None]},
     "edges": _edges,
+    "edges_former": lambda: {name: values for name, values in _edges().items() if name != "hair"},
     "free_detail": _detail,
     # With the other sign the network sees nothing, and a map of zeros would hide its errors.
     "isomer_dinov2_fusion": lambda: _main_network() | {"features": _features(4, 6, 768, -1.7)[None]},

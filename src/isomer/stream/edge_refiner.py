@@ -57,12 +57,19 @@ class EdgeRefiner:
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it. Bars never have any.
         keeps_network: Whether to use a network that stays in the process, for many short tasks in turn.
+        is_former: Whether to use the weights for `Results.has_former_matting`, whose soft patches stay as they are.
     """
 
     def __init__(
-        self, edges: str, runtime: Runtime = Runtime(), window: Window | None = None, keeps_network: bool = False
+        self,
+        edges: str,
+        runtime: Runtime = Runtime(),
+        window: Window | None = None,
+        keeps_network: bool = False,
+        is_former: bool = False,
     ) -> None:
         self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
+        self._is_former = is_former
 
     def __call__(self, frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
@@ -108,7 +115,7 @@ class EdgeRefiner:
 
     @cached_property
     def _network(self) -> NetworkFunction:
-        return (_load_once if self._keeps_network else _load)(self._runtime)
+        return (_load_once if self._keeps_network else _load)(self._runtime, self._is_former)
 
     def _estimate(
         self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory
@@ -176,7 +183,7 @@ class EdgeRefiner:
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, alpha[box], min_weight)
-            if self._edges != "matte" and not is_finer:
+            if self._edges != "matte" and not (is_finer or self._is_former):
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if not is_finer:
             memory.keep(inputs, alpha)
@@ -195,7 +202,7 @@ class EdgeRefiner:
             if carried:
                 batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
             outputs = self._network(batch)[0][: len(some)]
-            if carried:
+            if carried and not self._is_former:
                 outputs[:, 0] = carried.slow_patches(some, outputs[:, 0])
             yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS)
 
@@ -204,8 +211,10 @@ def _cut_out(values: Image, frame: Frame, window: Window) -> Image:
     return np.asarray(cv2.resize(values, frame.size), np.uint8)[window]
 
 
-def _load(runtime: Runtime) -> NetworkFunction:
-    return load_network("edges", runtime, threads=max(usable_cores() // 4, 1), is_light=True)
+def _load(runtime: Runtime, is_former: bool = False) -> NetworkFunction:
+    part, threads = "former" if is_former else "", max(usable_cores() // 4, 1)
+    run = load_network("edges", runtime, part, threads=threads, is_light=True)
+    return (lambda batch: run({name: batch[name] for name in ("tiles", "last")})) if is_former else run
 
 
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network

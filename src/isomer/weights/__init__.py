@@ -129,7 +129,7 @@ NETWORKS = {
             256,
             ("float32", "int8"),
         ),
-        NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx",), 384),
+        NetworkSpec("edges", "draws hair and edges", APACHE, ("edges.onnx", "edges_former.onnx"), 384),
         NetworkSpec(
             "appearance", "keeps objects whole", NON_COMMERCIAL, ("appearance.onnx",), 256, ("float32", "bfloat16")
         ),
