@@ -50,7 +50,7 @@ DIRECT_IMPORTS = {
     "cli": FOLDERS - {"recipes"} | {"isomer"},
 }
 LIVE_NAMES = {
-    "types": "Correspondence Flow Inputs LabelMap Logits Mask Probability Window",
+    "types": "Correspondence Flow Inputs LabelMap Logits Mask NetworkFunction Probability Window",
     "errors and the system": "CORRECTING InputError Spool advance atomic_path prefetch reason",
     "reading": "Frame FrameSource SegmentedFrame as_decoded decode_gray decode_rle encode_image find_tiles",
     "networks": "DISFlow Memory PointKind PromptPoint Proposal Runtime load_network load_sam2",

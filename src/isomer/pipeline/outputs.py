@@ -204,7 +204,12 @@ def _add_edges(
     """Yield the frames of `read_results` with their edges, which are computed unless the last output had the same."""
     maps, runtime = select_maps(results, options), Runtime.from_options(options)
     edges = "map" if results.has_old_edges and options.edges == "refined" else options.edges
-    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network, results.has_former_matting).start_video()
+    load_other = None
+    if results.has_former_matting:
+        from isomer._legacy.edges.former_network import load_former_network
+
+        load_other = load_former_network
+    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network, load_other).start_video()
     compute_key = partial(_compute_edges_key, results, options)
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:

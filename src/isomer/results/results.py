@@ -105,7 +105,7 @@ class Results:
             self.threshold, self.cuts = float(state["threshold"]), [int(cut) for cut in state["cuts"]]
             self.steps, self.undone = ([Step.from_dict(step) for step in state[key]] for key in ("steps", "undone"))
             self.has_old_edges, self.is_tracked = "edges" not in state, state.get("edges") == "tracked"
-            self.has_former_matting = state.get("edges") == "network"
+            self.has_former_matting = state.get("edges") == "network" and "edge_weights" not in state
         *lines, _unfinished = self._files.read(_FRAMES).split(b"\n")
         for index, time, *box in map(json.loads, lines):
             self.frame_times.append(FrameTime(int(index), float(time)))
@@ -349,8 +349,11 @@ class Results:
     def _format_state(self) -> bytes:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))
         state = {"threshold": self.threshold, "cuts": self.cuts, "steps": steps, "undone": undone}
-        edges = "tracked" if self.is_tracked else "network" if self.has_former_matting else "untracked"
-        return json.dumps(state if self.has_old_edges else state | {"edges": edges}).encode()
+        if not self.has_old_edges:
+            state["edges"] = "tracked" if self.is_tracked else "network"
+        if not (self.has_old_edges or self.has_former_matting):
+            state["edge_weights"] = 2
+        return json.dumps(state).encode()
 
 
 def _format_line(frame_time: FrameTime, picture: Window | None) -> bytes:

@@ -48,6 +48,9 @@ _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
 
+LoadEdges = Callable[[Runtime, int], NetworkFunction]
+"""Loads an edge network, given the runtime and a number of threads."""
+
 
 class EdgeRefiner:
     """Turns the probability maps of frames into segmented frames.
@@ -57,7 +60,7 @@ class EdgeRefiner:
         runtime: Backend and device.
         window: Part of the frames that has the objects; None for all of it. Bars never have any.
         keeps_network: Whether to use a network that stays in the process, for many short tasks in turn.
-        is_former: Whether to use the weights for `Results.has_former_matting`, whose soft patches stay as they are.
+        load_other: Loads another network, whose soft patches stay as they are; None for that of the package.
     """
 
     def __init__(
@@ -66,10 +69,10 @@ class EdgeRefiner:
         runtime: Runtime = Runtime(),
         window: Window | None = None,
         keeps_network: bool = False,
-        is_former: bool = False,
+        load_other: LoadEdges | None = None,
     ) -> None:
         self._edges, self._runtime, self._window, self._keeps_network = edges, runtime, window, keeps_network
-        self._is_former = is_former
+        self._load_other = load_other
 
     def __call__(self, frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
@@ -115,7 +118,7 @@ class EdgeRefiner:
 
     @cached_property
     def _network(self) -> NetworkFunction:
-        return (_load_once if self._keeps_network else _load)(self._runtime, self._is_former)
+        return (_load_once if self._keeps_network else _load)(self._runtime, self._load_other)
 
     def _estimate(
         self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory
@@ -183,7 +186,7 @@ class EdgeRefiner:
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, alpha[box], min_weight)
-            if self._edges != "matte" and not (is_finer or self._is_former):
+            if self._edges != "matte" and not (is_finer or self._load_other):
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if not is_finer:
             memory.keep(inputs, alpha)
@@ -202,7 +205,7 @@ class EdgeRefiner:
             if carried:
                 batch["last"][: len(some)] = np.stack([carried.alpha[some], carried.trust[some]], -1)
             outputs = self._network(batch)[0][: len(some)]
-            if carried and not self._is_former:
+            if carried and not self._load_other:
                 outputs[:, 0] = carried.slow_patches(some, outputs[:, 0])
             yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS)
 
@@ -211,10 +214,9 @@ def _cut_out(values: Image, frame: Frame, window: Window) -> Image:
     return np.asarray(cv2.resize(values, frame.size), np.uint8)[window]
 
 
-def _load(runtime: Runtime, is_former: bool = False) -> NetworkFunction:
-    part, threads = "former" if is_former else "", max(usable_cores() // 4, 1)
-    run = load_network("edges", runtime, part, threads=threads, is_light=True)
-    return (lambda batch: run({name: batch[name] for name in ("tiles", "last")})) if is_former else run
+def _load(runtime: Runtime, other: LoadEdges | None) -> NetworkFunction:
+    threads = max(usable_cores() // 4, 1)
+    return other(runtime, threads) if other else load_network("edges", runtime, threads=threads, is_light=True)
 
 
 _load_once = cache(_load)  # only on request: videos in several threads would wait for a shared network
