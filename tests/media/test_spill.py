@@ -49,6 +49,22 @@ def test_an_object_keeps_the_green_that_it_has_inside():
     np.testing.assert_allclose(cut_out([image], alpha)[0][BODY], image[BODY], atol=1)
 
 
+@pytest.mark.parametrize(
+    ("screen", "marked", "is_gap"),
+    [
+        (GREEN, np.s_[80:95, 160], True),
+        (GREEN, np.s_[80:100, 150:170], False),  # a print
+        (GREEN, np.s_[40:140, 100:220:5], False),  # stripes
+        (BLUE, np.s_[88:92, 158:162], False),  # an eye before the sky
+    ],
+)
+def test_inside_an_object_only_a_narrow_green_gap_loses_its_color(screen, marked, is_gap):
+    image, alpha = film(GRAY, screen)
+    image[marked] = np.add(screen, GRAY) // 2
+    before, after = (np.ptp(x[70:110, 130:190].astype(int), axis=2).max() for x in (image, cut_out([image], alpha)[0]))
+    assert after < 0.3 * before if is_gap else after > 0.95 * before
+
+
 @pytest.mark.parametrize("background", ["orange wall", "green and brown"])
 def test_before_other_backgrounds_opaque_pixels_stay(background):
     halves = np.where(np.arange(320)[:, None] < 150, GREEN, (120, 80, 40))
