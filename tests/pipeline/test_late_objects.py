@@ -66,6 +66,17 @@ def test_a_late_object_has_one_id_in_all_frames_and_the_same_masks_without_ids(c
     np.testing.assert_array_equal(with_ids, without_ids)
 
 
+@pytest.mark.heavy
+@pytest.mark.parametrize("crop", [None, pytest.param("10,20,300,172", marks=pytest.mark.slow)])
+def test_the_edges_know_in_earlier_frames_too_that_a_late_object_has_no_hair(color_sam, tmp_path, crop):
+    truths = write_video(tmp_path / "clip", lambda n: (200 + n // 6, 30 + n // 2))
+    with create_results(open_frames(tmp_path / "clip"), VideoOptions(**OPTIONS, crop=crop)) as results:
+        for position in 0, 25, 50:
+            hair = cv2.resize(results.read_hair(position), (320, 192))
+            assert hair[cv2.dilate(truths[position].view(np.uint8), np.ones((9, 9))) > 0].max() < 20
+            assert hair[70:120, 35:75].min() > 200  # the stand-in for SAM 2 takes what is red for hair
+
+
 @pytest.mark.slow
 def test_a_late_object_stays_inside_a_crop(color_sam, tmp_path):
     truths = write_video(tmp_path / "clip", lambda n: (200 + n // 6, 3 * n // 4))

@@ -65,7 +65,7 @@ class ClickGuard:
         first_area = largest_area = float(prompt.mask.mean())
         clicked = self._read_layers(prompt.position)
         others, first_share = list_other_objects(prompt, clicked), _measure_share(prompt.mask, clicked.mask)
-        for position, probability in frames:
+        for position, probability, _ in frames:
             layers = self._read_layers(position)
             probability = resize_map(probability, *layers.mask.shape)
             if prompt.effect is Effect.EXTEND:

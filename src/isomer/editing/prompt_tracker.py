@@ -9,6 +9,7 @@ from itertools import islice
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.editing.prompt import Prompt
 from isomer.flow.key_frames import create_rough_flow, select_key_frames
@@ -40,6 +41,7 @@ class TrackedFrame(NamedTuple):
 
     position: int
     probability: Probability  # float32 [h, w] of any size; 0 where the object is not visible
+    hair: NDArray[np.uint8] | None = None  # see `FrameMaps.hair`; None in the frame of the first prompt
 
 
 class PromptTracker(KeyFrameTracker):
@@ -127,7 +129,7 @@ class PromptTracker(KeyFrameTracker):
     def _fill(self, intervals: Iterator[Interval]) -> Iterator[TrackedFrame]:
         for interval in intervals:
             for maps in fill_interval(self._filler, interval):
-                yield TrackedFrame(maps.frame.index, probability_from_uint8(maps.values))
+                yield TrackedFrame(maps.frame.index, probability_from_uint8(maps.values), maps.hair)
 
     def _outline_prompts(self, prompts: Sequence[Prompt]) -> dict[int, Logits]:
         """Return the logits of the prompts that show something, by position.

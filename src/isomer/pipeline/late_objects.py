@@ -15,6 +15,8 @@ from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import WHOLE, Probability, Window, probability_from_uint8, probability_to_uint8
 from isomer.media import Frame
+from isomer.media.images.decoded import Image
+from isomer.media.images.resize import downscale
 from isomer.media.labels import resize_labels
 from isomer.networks.sam2 import load_sam2
 from isomer.objects.geometry import coverage
@@ -26,6 +28,8 @@ from isomer.runtime import Runtime
 from isomer.stream.checked_frames import CheckedFrames
 from isomer.stream.cropping import find_part
 from isomer.stream.frame_maps import Beginnings, LateObject
+
+_HAIR_REACH = 2  # pixels of a map of hair over which an object's own values spread beyond its outline
 
 
 def trace_back(
@@ -55,26 +59,38 @@ def _trace_object(
     tracker = PromptTracker(load_sam2(runtime), shot, options.preset_values, runtime)
     later = resize_map(probability_from_uint8(late.values), *shape) > 0.5
     prompt = Prompt(position, late.id, mask=later, effect=Effect.EXTEND)
-    for earlier, probability in tracker.track([prompt], lambda _: np.zeros(shape, bool)):
+    for earlier, probability, hair in tracker.track([prompt], lambda _: np.zeros(shape, bool)):
         if earlier == position:
             continue
         mask = resize_map(probability, *shape) > 0.5
         shown = resize_map(probability_from_uint8(results.main_maps[earlier][window]), *shape) > 0.5
         if not is_chosen and (not (mask & later).any() or coverage(shown, mask) > RULES.same_mask):
             return
-        _draw(results, earlier, probability, late.id, window)
+        _draw(results, earlier, probability, hair, late.id, window)
         later = mask
         yield earlier
 
 
-def _draw(results: Results, position: int, probability: Probability, object_id: int, window: Window) -> None:
+def _draw(
+    results: Results, position: int, probability: Probability, hair: Image | None, object_id: int, window: Window
+) -> None:
     """Add an object to a stored frame. Its maps do not depend on whether the results have IDs."""
     main_values = results.main_maps[position]
     drawn = np.zeros_like(main_values)
     drawn[window] = probability_to_uint8(resize_map(probability, *drawn[window].shape))
     values = np.maximum(cv2.resize(results.maps[position], drawn.shape[::-1]), drawn)
+    if hair is not None and (stored := results.read_hair(position)) is not None:
+        placed = np.zeros_like(drawn)
+        placed[window] = cv2.resize(hair, drawn[window].shape[::-1])
+        is_nearer = _spread(drawn, stored) > _spread(main_values, stored)
+        results.store_hair(position, np.where(is_nearer, downscale(placed, stored.shape[::-1]), stored))
     labels = None
     if results.has_objects:
         labels = results.labels[position].copy()
         labels[resize_labels(drawn, labels.shape) >= 255 * results.threshold] = object_id
     results.store_frame(position, values, np.maximum(main_values, drawn), labels)
+
+
+def _spread(values: Image, hair: Image) -> Image:
+    """Return a map in the size of a map of hair, blurred so that it falls with the distance from its objects."""
+    return np.asarray(cv2.GaussianBlur(downscale(values, hair.shape[::-1]), (0, 0), _HAIR_REACH), np.uint8)

@@ -235,7 +235,7 @@ class Results:
     ) -> None:
         """Add a frame with its probability map times 255, and that without bystanders if it has some."""
         if hair is not None:
-            self._files.write(_file_name(0, _HAIR, len(self)), encode_image(hair))
+            self.store_hair(len(self), hair)
         self._store_maps(0, len(self), values, main_values)
         self._files.append(_FRAMES, _format_line(frame_time, picture))
         self.frame_times.append(frame_time)
@@ -255,6 +255,10 @@ class Results:
     def store_labels(self, position: int, labels: NDArray[np.uint8]) -> None:
         """Give a frame its labels, before the objects are known."""
         self._files.write(_file_name(0, _LABELS, position), encode_image(labels))
+
+    def store_hair(self, position: int, hair: NDArray[np.uint8]) -> None:
+        """Give a frame its map of hair, before any correction."""
+        self._files.write(_file_name(0, _HAIR, position), encode_image(hair))
 
     def set_objects(self, objects: VideoObjects, cuts: Sequence[int]) -> None:
         """Add the objects and the cuts, after the last frame."""
