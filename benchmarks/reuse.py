@@ -48,7 +48,6 @@ def _run(record: str, *arguments: str) -> int:
     """Run the command with reuse, and write the processor seconds of its storing into a file."""
     from isomer.cli.main import main
     from isomer.pipeline import reuse, store, stored_edges, stored_parts
-    from isomer.results import Results
 
     seconds = []
 
@@ -61,7 +60,7 @@ def _run(record: str, *arguments: str) -> int:
         return call
 
     steps = {store: ["append_maps"], stored_parts.StoredWork: ["_write"], reuse: ["compute_key", "_prune"]}
-    steps |= {stored_edges: ["_encode"], Results: ["compute_checksum"]}
+    steps |= {stored_edges: ["_encode", "_hash_maps"]}
     for owner, names in steps.items():
         for name in names:
             setattr(owner, name, add_time(getattr(owner, name)))

@@ -83,7 +83,7 @@ def test_other_objects_or_another_kind_get_edges_of_their_own():
 def test_damaged_edges_are_computed_again(store):
     options, rng = {"edges": "refined", "tracking": 0, "end": 2}, np.random.default_rng(0)
     expected = run(**options)
-    [file] = store.glob("*/edges.zip")
+    [file] = store.glob("*/edges-0.zip")
     data = file.read_bytes()
     for place in [*rng.integers(len(data), size=3), *(len(data) - rng.integers(1, 450, size=7))]:
         file.write_bytes(data[:place] + bytes([data[place] ^ 64]) + data[place + 1 :])

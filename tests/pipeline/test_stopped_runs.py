@@ -22,8 +22,10 @@ from isomer.objects.detection.choice import Choice, Role
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
+from isomer.pipeline.outputs import feed_frames
 from isomer.pipeline.store import Store
 from isomer.results import Results
+from isomer.stream.edge_refiner import EdgeRefiner
 
 LENGTH, CUT = 216, 170
 COMMAND = ["clip", "--tracking", "448", "--detail", "0", "--edges", "map", "--format", "probabilities"]
@@ -145,6 +147,28 @@ def test_chosen_objects_stay_chosen(source, monkeypatch, caplog):
     with caplog.at_level(logging.INFO, "isomer"):
         assert [segment(options | {"reuse": True}, stop, point) for stop in (100, None)] == [None, expected]
     assert "goes on after the 96 frames" in caplog.text
+
+
+@pytest.mark.parametrize("tracking", [448, pytest.param(0, marks=pytest.mark.slow)])
+def test_a_stopped_output_computes_only_the_edges_that_it_lacks(tracking, monkeypatch):
+    def write(reuse, count=None):
+        computed.clear()
+        options = VideoOptions(tracking=tracking, detail=0, reuse=reuse)
+        frames = SampledFrames(open_frames("clip"), end=104)
+        return feed_frames(frames, lambda rest: [f.alpha_values() for f in itertools.islice(rest, count)], options)
+
+    def refine(self, frame, *arguments):
+        computed.append(frame.index)
+        return original(self, frame, *arguments)
+
+    computed, original = [], EdgeRefiner._refine
+    monkeypatch.setattr(EdgeRefiner, "_refine", refine)
+    expected = write(reuse=False)
+    write(reuse=True, count=100)
+    np.testing.assert_array_equal(write(reuse=True), expected)
+    assert computed == list(range(96, 105))
+    np.testing.assert_array_equal(write(reuse=True), expected)
+    assert not computed
 
 
 def test_a_batch_goes_on_within_a_video(monkeypatch, caplog):

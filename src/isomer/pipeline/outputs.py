@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from contextlib import closing, nullcontext, suppress
+from contextlib import closing, suppress
 from functools import partial
 from itertools import islice, starmap
 from pathlib import Path
@@ -31,7 +31,7 @@ from isomer.pipeline.points import Location
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
 from isomer.pipeline.store import LateObjectError, Store, load_stream, plan_segmenting
-from isomer.pipeline.stored_edges import open_edges, read_edges, store_edges
+from isomer.pipeline.stored_edges import StoredEdges
 from isomer.results import Results
 from isomer.runtime import Runtime
 from isomer.stream.edge_refiner import EdgeRefiner
@@ -124,12 +124,11 @@ def _read_store(store: Store) -> SegmentedFrames:
         store.fill()  # which only says that the maps are those of an earlier run
         yield from read_results(frames, store.results, options)
     else:
-        file, compute_key = store.results.edges_file, partial(_compute_edges_key, store.results, options)
         with (
-            closing(store.stream.add_edges(store.follow())) as segmented,
-            closing(store_edges(segmented, file, compute_key)) as stored,
+            StoredEdges(store.results, options) as stored,
+            closing(store.stream.add_edges(store.follow(), wrap=stored.wrap)) as segmented,
         ):
-            yield from _warn_if_empty(stored, options.threshold, frames)
+            yield from _warn_if_empty(segmented, options.threshold, frames)
 
 
 def select_maps(results: Results, options: VideoOptions) -> MapSequence:
@@ -209,35 +208,28 @@ def _add_edges(
         from isomer._legacy.edges.former_network import load_former_network
 
         load_other = load_former_network
-    refine_edges = EdgeRefiner(edges, runtime, options.window, keeps_network, load_other).start_video()
-    compute_key = partial(_compute_edges_key, results, options)
+    refiner = EdgeRefiner(edges, runtime, options.window, keeps_network, load_other)
+    first = (
+        0 if positions is None else positions.start // ANCHOR_INTERVAL * ANCHOR_INTERVAL
+    )  # for the edges of a whole run
+    stored = StoredEdges(results, options, maps)
+    refine_edges = stored.wrap(refiner.start_video(), first)
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:
         frame, values = frame.replace(picture=results.pictures[position]), maps[position]
-        if stored:
-            return read_edges(stored, position, frame, values, is_soft=edges == "matte")
         if not results.has_old_edges or options.edges == "map":
             return refine_edges(frame, values, results.read_hair(position))
         from isomer._legacy.edges import restore_old_edges
 
         return restore_old_edges(refine_edges(frame, values, None), values, options.window)
 
-    with open_edges(results.edges_file, compute_key) or nullcontext() as stored:
+    with stored:
         if positions is None:
-            refined = starmap(refine, zip(frames, range(len(maps)), strict=True))
-            yield from refined if stored else store_edges(refined, results.edges_file, compute_key)
+            yield from starmap(refine, zip(frames, range(len(maps)), strict=True))
         else:
             start, stop, times = positions.start, positions.stop, results.frame_times
-            first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
             excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
             yield from islice(map(refine, excerpt, range(first, stop)), start - first, None)
-
-
-def _compute_edges_key(results: Results, options: VideoOptions) -> bytes:
-    """Return all that the edges depend on, beside the frames and the program."""
-    selected = _select_objects(results, options) if options.needs_ids else None
-    settings = options.edges, options.window, Runtime.from_options(options), options.needs_ids
-    return ascii((results.compute_checksum(), settings, selected and sorted(selected))).encode()
 
 
 def write_outputs(

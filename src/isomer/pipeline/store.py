@@ -92,7 +92,7 @@ class Store(ExitStack):
             task = self._has_objects and float(results.threshold), wish, self._point
             if self._folder is None:
                 self._work = stack.enter_context(open_cached_work(self.frames, options, task))
-                results.edges_file = self._work.edges_file
+                results.edges_folder = self._work.folder
             elif key := compute_key(options, task):
                 self._work = StoredWork(self._folder / key)
             self.is_finished = self._is_reused = self._work.restore_finished(results, self._beginnings)

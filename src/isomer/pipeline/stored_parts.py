@@ -5,7 +5,7 @@ A folder of such work has
     0.zip, 48.zip, ...   parts, each named after its first position; the shards of a batch are such parts too
     96.npz               the tracker's state, with which a run can go on at that position
     finished.zip         one part with all frames and their objects; it replaces the files above
-    edges.zip            the edges of the last output; see `stored_edges`
+    edges-0.zip, ...     the edges of the last output; see `stored_edges`
 """
 
 from __future__ import annotations
@@ -25,7 +25,10 @@ from isomer.results.result_files import DAMAGE
 from isomer.stream.frame_maps import Beginnings, LateObject
 from isomer.system.files import atomic_path, discard, report_write_errors
 
-_BEGINNINGS, _FINISHED, _EDGES, _STATE = "beginnings.json", "finished.zip", "edges.zip", ".npz"
+EDGES = "edges"
+"""What the names of the files of `stored_edges` begin with."""
+
+_BEGINNINGS, _FINISHED, _STATE = "beginnings.json", "finished.zip", ".npz"
 _BY_ID = "names", "holders", "guesses"
 
 _log = logging.getLogger(__name__)
@@ -38,22 +41,21 @@ class StoredWork:
     """
 
     def __init__(self, folder: Path | None = None, may_write: bool = True) -> None:
-        self._folder, self.may_write = folder, may_write and folder is not None
-        self.edges_file = folder and folder / _EDGES
+        self.folder, self.may_write = folder, may_write and folder is not None
 
     def restore_finished(self, results: Results, beginnings: Beginnings) -> bool:
         """Fill empty results if the work is finished, and return whether it is."""
-        if self._folder is None or not is_intact(self._folder / _FINISHED):
+        if self.folder is None or not is_intact(self.folder / _FINISHED):
             return False
-        append_part(self._folder / _FINISHED, results, beginnings)
+        append_part(self.folder / _FINISHED, results, beginnings)
         return True
 
     def restore_parts(self, results: Results, beginnings: Beginnings) -> Path | None:
         """Fill empty results up to the last position at which a run can go on; return the tracker's state for it."""
-        if not (self._folder and self.may_write):
+        if not (self.folder and self.may_write):
             return None
-        parts = list_parts(self._folder)
-        states = ((stop, self._folder / f"{stop}{_STATE}") for stop in reversed(parts.values()))
+        parts = list_parts(self.folder)
+        states = ((stop, self.folder / f"{stop}{_STATE}") for stop in reversed(parts.values()))
         start, state = next((item for item in states if not results.is_tracked or is_intact(item[1])), (0, None))
         for path, stop in parts.items():
             if stop <= start:
@@ -63,11 +65,11 @@ class StoredWork:
     def save_part(self, results: Results, beginnings: Beginnings) -> None:
         """Store the newest frames if they fill a part, and delete the states that have become needless."""
         start, stop = len(results) - ANCHOR_INTERVAL, len(results)
-        if stop % ANCHOR_INTERVAL or not self._folder:
+        if stop % ANCHOR_INTERVAL or not self.folder:
             return
         is_written = self._write(f"{start}.zip", lambda path: save_part(path, results, beginnings, start))
-        if is_written and (self._folder / f"{stop}{_STATE}").exists():
-            for file in self._folder.glob(f"[0-9]*{_STATE}"):
+        if is_written and (self.folder / f"{stop}{_STATE}").exists():
+            for file in self.folder.glob(f"[0-9]*{_STATE}"):
                 if int(file.stem) < stop:
                     discard(file)
 
@@ -78,15 +80,15 @@ class StoredWork:
     def save_finished(self, results: Results, beginnings: Beginnings) -> None:
         """Store the results of the whole video in place of the parts."""
         if self._write(_FINISHED, lambda path: save_part(path, results, beginnings)):
-            assert self._folder
-            for file in self._folder.iterdir():
-                if file.name != _FINISHED and Path(_EDGES).stem not in file.name:  # also while it has a hidden name
+            assert self.folder
+            for file in self.folder.iterdir():
+                if file.name != _FINISHED and EDGES not in file.name:  # also while it has a hidden name
                     discard(file)
 
     def _write(self, name: str, write: Callable[[Path], object]) -> bool:
-        if self._folder and self.may_write:
+        if self.folder and self.may_write:
             try:
-                with atomic_path(self._folder / name) as temporary, report_write_errors(self._folder):
+                with atomic_path(self.folder / name) as temporary, report_write_errors(self.folder):
                     write(temporary)
             except (InputError, TypeError) as error:  # TypeError: a state that cannot be stored
                 self.may_write = False

@@ -14,7 +14,6 @@
 from __future__ import annotations
 
 import copy
-import hashlib
 import json
 import zipfile
 from bisect import bisect_right
@@ -60,7 +59,7 @@ class Results:
         has_old_edges: Whether a version up to 0.3.0 made the results; they keep its edges, and so their masks.
         has_former_matting: Whether a version from 0.4.0 to 0.6.0 made them without the tracker; they keep its alpha.
         is_tracked: Whether the tracker has drawn the maps of the first step.
-        edges_file: File in the cache in which outputs keep their edges for the next run; None to keep none.
+        edges_folder: Folder in the cache in which outputs keep their edges for the next run; None to keep none.
     """
 
     def __init__(self, folder: Path | None = None, threshold: float = 0.5) -> None:
@@ -78,7 +77,7 @@ class Results:
         self.steps: list[Step] = []
         self.undone: list[Step] = []
         self.has_old_edges = self.has_former_matting = self.is_tracked = False
-        self.edges_file: Path | None = None
+        self.edges_folder: Path | None = None
 
     @classmethod
     def open(cls, path: Path) -> Results:
@@ -215,13 +214,6 @@ class Results:
         """Return the positions of the frames that a step has written."""
         names = self._files.list_names(f"{_step_folder(number)}{_MAPS}")
         return [position for position in range(len(self)) if f"{position:05d}.png" in names]
-
-    def compute_checksum(self) -> str:
-        """Return a text that changes with any frame, object or step."""
-        checksum = hashlib.sha256()
-        for name, data in self._read_files():
-            checksum.update(name.encode() + data)
-        return checksum.hexdigest()
 
     # Writing
 

@@ -48,6 +48,9 @@ _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
 
+RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
+"""Takes the next frame of a video, its map and its map of hair."""
+
 LoadEdges = Callable[[Runtime, int], NetworkFunction]
 """Loads an edge network, given the runtime and a number of threads."""
 
@@ -78,7 +81,7 @@ class EdgeRefiner:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
         return self._refine(frame, values, hair, EdgeMemory())
 
-    def start_video(self) -> Callable[[Frame, Image, Image | None], SegmentedFrame]:
+    def start_video(self) -> RefineEdges:
         """Return a refiner for the frames of one video, in order; each knows the one before, except at an anchor."""
         positions, memory = count(), EdgeMemory()
         picture: Window | None = None

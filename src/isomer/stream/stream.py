@@ -5,7 +5,7 @@ Each step takes an iterator and returns one. Files, pipes, shards and cameras sh
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import closing
 from operator import itemgetter
 from typing import TYPE_CHECKING
@@ -21,6 +21,7 @@ from isomer.objects.video_objects import add_labels
 from isomer.options import SegmenterOptions
 from isomer.stream.checked_frames import open_capture, validate_frames
 from isomer.stream.cropping import crop_frames, restore_maps
+from isomer.stream.edge_refiner import RefineEdges
 from isomer.stream.fork_guard import check_process
 from isomer.stream.frame_maps import FrameMaps
 from isomer.stream.loop import MapTask, VideoLoop
@@ -106,11 +107,18 @@ class Stream:
             yield from video.hand_over(maps)
 
     def add_edges(
-        self, stream: Generator[FrameMaps, None, None], object_threshold: float | None = None, is_live: bool = False
+        self,
+        stream: Generator[FrameMaps, None, None],
+        object_threshold: float | None = None,
+        is_live: bool = False,
+        wrap: Callable[[RefineEdges], RefineEdges] = lambda refine: refine,
     ) -> Generator[SegmentedFrame, None, None]:
-        """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None."""
+        """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None.
+
+        `wrap` may put stored edges in place of computed ones.
+        """
         is_tracked, ahead = self.tracks and not is_live, 0 if is_live else min(self._options.ahead, 1)
-        refine_edges = self._networks.edges.start_video()
+        refine_edges = wrap(self._networks.edges.start_video())
 
         def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
             frame = refine_edges(maps.frame, maps.values, maps.hair)
