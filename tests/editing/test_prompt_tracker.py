@@ -84,7 +84,7 @@ def test_maps_are_interpolated_backward_too(color_sam):
     )
     assert [frame.position for frame in frames] == [104, 103, 102, 101, 100]
     assert color_sam.encoded < 4
-    assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values in frames) > 0.9
+    assert min(iou(values > 0.5, truth[position - 100] > 0) for position, values, _ in frames) > 0.9
 
 
 def test_the_box_of_a_portrait_gives_the_person_and_not_an_undecided_wall():
