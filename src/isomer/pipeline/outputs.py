@@ -209,9 +209,8 @@ def _add_edges(
 
         load_other = load_former_network
     refiner = EdgeRefiner(edges, runtime, options.window, keeps_network, load_other)
-    first = (
-        0 if positions is None else positions.start // ANCHOR_INTERVAL * ANCHOR_INTERVAL
-    )  # for the edges of a whole run
+    start = 0 if positions is None else positions.start
+    first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
     stored = StoredEdges(results, options, maps)
     refine_edges = stored.wrap(refiner.start_video(), first)
 
@@ -227,7 +226,7 @@ def _add_edges(
         if positions is None:
             yield from starmap(refine, zip(frames, range(len(maps)), strict=True))
         else:
-            start, stop, times = positions.start, positions.stop, results.frame_times
+            stop, times = positions.stop, results.frame_times
             excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
             yield from islice(map(refine, excerpt, range(first, stop)), start - first, None)
 
