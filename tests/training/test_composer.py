@@ -111,6 +111,24 @@ def test_what_reaches_in_from_outside_hides_a_part_of_an_animal_and_is_not_in_it
     assert np.mean(hidden) > 0.5
 
 
+def test_the_shadow_between_two_wheels_moves_with_the_car_and_is_not_in_its_mask(photographs, tmp_path) -> None:
+    mask = np.zeros((128, 128), np.uint8)
+    mask[50:80, 24:104] = mask[80:94, 28:40] = mask[80:94, 88:100] = 255
+    write_image(tmp_path / "cars/images/a.png", np.where(mask[..., None], SHIRT, WALL).astype(np.uint8))
+    write_image(tmp_path / "cars/masks/a.png", mask)
+    cars = Photographs(SceneSampler([tmp_path / "cars"], [tmp_path / "walls"], [1]), ["car"])
+    is_dark = []
+    for seed in range(30):
+        scene = compose_still(cars, np.random.default_rng(seed), SIZE)
+        frame, labels = scene.render()
+        x, y, width, height = cv2.boundingRect(labels)
+        below = y + height * 7 // 8, x + width // 2
+        assert not labels[below]
+        assert {sprite.owner for sprite in scene.sprites} == {0}
+        is_dark.append(frame[below].max() < 0.8 * WALL[0])
+    assert 0.15 < np.mean(is_dark) < 0.8
+
+
 def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs, monkeypatch) -> None:
     monkeypatch.setattr(composer, "_SLIDES", 1)
     for seed in range(10):

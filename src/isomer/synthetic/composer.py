@@ -23,6 +23,7 @@ _HELD = 0.5  # fraction of the leading people who hold a thing
 _TOUCHED = 0.35  # fraction of the leading people and animals who have furniture or a picture behind them
 _PETTED = 0.3  # fraction of the leading animals to which somebody reaches from outside the frame
 _OVERGROWN = 0.15  # fraction of the leading people and animals to which a plant does
+_SHADED: dict[Kind, float] = {"person": 0.2, "animal": 0.3, "vehicle": 0.8, "thing": 0.25}  # with a shadow below them
 _ARM_TRIES = 12  # people among whom a bare forearm is sought
 _NAME_BAR = 0.1  # fraction of the frames with a leading person that have a name bar
 _SLIDES = 0.07  # fraction of the composed frames that show a slide
@@ -165,6 +166,7 @@ class _Builder:
         foot, alpha = placement @ (x + w / 2, y + h, 1), self.warp(cutout.mask, placement, cv2.BORDER_CONSTANT)
         self.sprites.append(Sprite(image, alpha, (foot[0], foot[1]), 0))
         self.kinds.append(kind)
+        self.add_ground_shadow(self.sprites[-1], ground=photograph)
         return photograph, background
 
     def create_background(self) -> tuple[Image, Image]:
@@ -206,6 +208,7 @@ class _Builder:
         self.kinds.append(kind)
         sprite = self.place(cutout, extent, (x * self.size[0], y * self.size[1]), angle + self.rng.normal(0, 0.05))
         self.sprites.append(sprite)
+        self.add_ground_shadow(sprite)
         if self.rng.random() < 0.2:
             self.add_projection(sprite, is_shadow=True)
         return sprite
@@ -263,6 +266,18 @@ class _Builder:
         if not is_shadow:
             image = np.asarray(cv2.blur(cv2.warpAffine(sprite.image, matrix, self.size), (5, 2)), np.uint8)
         self.sprites.append(Sprite(image, alpha.astype(np.uint8), sprite.foot, sprite.owner, is_solid=False))
+
+    def add_ground_shadow(self, sprite: Sprite, ground: Image | None = None) -> None:
+        """Sometimes darken the ground below the last object. In its own photograph, the real shadow moves too."""
+        rng = self.rng
+        if rng.random() >= _SHADED[self.kinds[-1]]:
+            return
+        alpha = props.draw_ground_shadow(rng, sprite.alpha)
+        if ground is None:
+            image, alpha = np.zeros_like(sprite.image), (alpha * rng.uniform(0.4, 0.95)).astype(np.uint8)
+        else:
+            image = (ground * min(rng.uniform(0.2, 1.8), 1)).astype(np.uint8)
+        self.sprites.append(Sprite(image, alpha, sprite.foot, sprite.owner, is_solid=False))
 
     def add_held(self, body: Sprite) -> None:
         """Add a rod, a board or a cutout to a person: in a hand, or else before the body. It is a part of them."""

@@ -69,6 +69,18 @@ def draw_board(size: tuple[int, int], center: Point, sides: Point, angle: float,
     return mask
 
 
+def draw_ground_shadow(rng: np.random.Generator, body: Image) -> Image:
+    """Return the alpha of the shadow that lies between the wheels or the feet of a body, and a little around them."""
+    _, top, width, height = cv2.boundingRect(body)
+    start, alpha = top + int(max(height - width * rng.uniform(0.15, 0.45), 0.5 * height)), np.zeros_like(body)
+    if (points := cv2.findNonZero((body[start:] > 127).view(np.uint8))) is None:
+        return alpha
+    feet = cv2.convexHull(points)[:, 0] + (0, start)
+    cast = feet + width * np.array([rng.normal(0, 0.07), abs(rng.normal(0, 0.035))])  # the light is seldom right above
+    cv2.fillConvexPoly(alpha, cv2.convexHull(np.r_[feet, cast].astype(np.int32)), 255)
+    return np.asarray(cv2.GaussianBlur(alpha, (0, 0), 0.5 + 0.025 * width * rng.random() ** 2), np.uint8)
+
+
 def draw_seat(rng: np.random.Generator, size: tuple[int, int], body: Rectangle) -> Mask:
     """Return the mask of a chair's or a sofa's back that shows behind the shoulders of a body."""
     left, top, width, height = body
