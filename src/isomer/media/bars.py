@@ -151,18 +151,20 @@ def _measure_fractions(flags: Mask) -> _Fractions:
 class _Side:
     """One side of an image, as samples that run from there across it, [_SAMPLES, length].
 
-    Each measure is an array [length] with a fraction of the samples for every width that a bar could have.
+    Each measure is an array with a fraction of the samples for every width that a bar could have: up to the middle, or
+    up to the `width` of a known bar.
     """
 
-    def __init__(self, samples: _Gray) -> None:
-        self._samples, self.length = samples, samples.shape[1]
+    def __init__(self, samples: _Gray, width: int) -> None:
+        self.length = samples.shape[1]
         self._gap = 2 * _find_reach(self.length) + 1  # pixels from one side of a seam to the other
+        self._samples = samples[:, : max(width, self.length // 2) + 4 * self._gap]
 
     @cached_property
     def _levels(self) -> list[_Gray]:
         """The samples two and a half, one and a half and half a gap before each width, and the last two after it."""
         padded = cv2.copyMakeBorder(self._samples, 0, 0, 5 * self._gap // 2 + 1, 2 * self._gap, cv2.BORDER_REPLICATE)
-        return [np.asarray(padded, np.uint8)[:, n * self._gap :][:, : self.length] for n in range(5)]
+        return [np.asarray(padded, np.uint8)[:, n * self._gap :][:, : self._samples.shape[1]] for n in range(5)]
 
     @cached_property
     def seam(self) -> _Fractions:
@@ -193,8 +195,8 @@ class _Side:
     def rate(self, is_black: bool) -> _Fractions:
         """Return how well each width fits a black or a blurred bar: 0 if it cannot be one; a seam raises the rate."""
         if (line := self.not_black if is_black else self.not_blurred) is None:
-            return np.zeros(self.length, np.float32)
-        area = line.cumsum() / np.arange(1, self.length + 1, dtype=np.float32)
+            return np.zeros(self._samples.shape[1], np.float32)
+        area = line.cumsum() / np.arange(1, len(line) + 1, dtype=np.float32)
         is_possible = (line <= (_MAX_CROSSING if is_black else _MAX_FOREIGN)) & (area <= _MAX_FOREIGN)
         return np.asarray((2 + self.seam - line - 2 * area) * is_possible, np.float32)
 
@@ -215,7 +217,8 @@ def _read_sides(gray: _Gray, picture: Window, axis: int) -> list[tuple[_Side, in
     """Return the two sides of an axis as far as they border on a picture, each with the width of its bar."""
     samples = np.ascontiguousarray(_sample(gray[picture[0]] if axis else gray[:, picture[1]].T))
     mirrored = np.asarray(cv2.flip(samples, 1), np.uint8)
-    return [(_Side(samples), picture[axis].start), (_Side(mirrored), gray.shape[axis] - picture[axis].stop)]
+    first, last = picture[axis].start, gray.shape[axis] - picture[axis].stop
+    return [(_Side(samples, first), first), (_Side(mirrored, last), last)]
 
 
 def _find_picture(gray: _Gray) -> Window | None:

@@ -31,6 +31,8 @@ def find_screen(colors: NDArray[np.float32], is_background: Mask) -> Screen | No
     """Return the screen in samples of a frame, RGB in levels of 8 bits [h, w, 3]; None if there is none."""
     if is_background.mean() < _MIN_BACKGROUND:
         return None
+    if np.mean((colors[..., 1:] > colors[..., :1] + SCREEN_TINT * _DULL).any(2), where=is_background) < _UNEVEN:
+        return None  # most videos end here, before the slow median
     color = np.median(colors[is_background], 0)
     channel = 1 + int(color[2] > color[1])  # never red: before a warm color, fingers would turn gray
     tint = measure_tint(color, channel)

@@ -29,11 +29,13 @@ def clear_haze(alpha: NDArray[np.float32], slope: NDArray[np.float32], colors: I
     boxes = map(cv2.boundingRect, cv2.findContours(cores, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0])
     margin = side + inner
     windows = [np.s_[max(y - margin, 0) : y + h + margin, max(x - margin, 0) : x + w + margin] for x, y, w, h in boxes]
-    weights = np.zeros(alpha.shape, np.float32)
+    weights, hazy = np.zeros(alpha.shape, np.float32), []
     for window in windows:
-        found = _weigh_haze(alpha[window], is_soft[window], colors[window], side, diagonal)
-        np.maximum(weights[window], found, out=weights[window])
-    for window in windows:
+        width = 2 * cv2.distanceTransform(is_soft[window], cv2.DIST_L2, 3) / np.float32(diagonal)
+        if width.max() > _THIN:
+            np.maximum(weights[window], _weigh_haze(alpha[window], width, colors[window], side), out=weights[window])
+            hazy.append(window)
+    for window in hazy:
         part, weight = alpha[window], weights[window]
         change = (_CONTRAST - 1) * weight * (part - _UNDECIDED)
         part += np.clip(change, np.minimum(-part, 0), np.maximum(1 - part, 0))
@@ -41,11 +43,8 @@ def clear_haze(alpha: NDArray[np.float32], slope: NDArray[np.float32], colors: I
         weight[:] = 0
 
 
-def _weigh_haze(
-    alpha: NDArray[np.float32], is_soft: cv2.typing.MatLike, colors: Image, side: int, diagonal: float
-) -> cv2.typing.MatLike:
-    """Return 1 in haze, and less toward its rim and in thinner patches."""
-    width = 2 * cv2.distanceTransform(is_soft, cv2.DIST_L2, 3) / np.float32(diagonal)
+def _weigh_haze(alpha: NDArray[np.float32], width: cv2.typing.MatLike, colors: Image, side: int) -> cv2.typing.MatLike:
+    """Return 1 in haze, and less toward its rim and in thinner patches, given the width of the patch at each cell."""
     gray = cv2.cvtColor(colors, cv2.COLOR_RGBA2GRAY) * np.float32(1 / 255)
     is_haze = np.abs(_correlate(alpha, gray, side)) < _SHOWN
     weight = np.clip((width - _THIN) / (_THICK - _THIN), 0, 1) * is_haze
