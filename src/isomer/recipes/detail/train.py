@@ -49,7 +49,7 @@ _PRUNING = 400  # samples that determine which hidden channels are pruned
 _SAVE_EVERY = 100  # steps
 
 
-def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path) -> DetailNetwork:
+def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path, seed: int = 0) -> DetailNetwork:
     """Train and return the moving average of the network, which is written with the state of the training."""
     network.freeze()
     # The fastest layout for convolutions; PyTorch's stub lacks the argument.
@@ -64,7 +64,7 @@ def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: 
         remaining = (steps + 1 - step) / (_DECAY * steps)
         for group, rate in zip(optimizer.param_groups, _RATES, strict=True):
             group["lr"] = rate * min(step / 100, 1, remaining)
-        rng = np.random.default_rng(step)
+        rng = np.random.default_rng([step, seed])
         samples = [sampler(rng, _SIDES[remaining < 1]) for _ in range(_BATCH)]
         loss = _compute_loss(network, samples, to_inputs(samples, average.model, rng))
         optimizer.zero_grad()
@@ -134,6 +134,7 @@ def main() -> None:
     parser = create_parser(__doc__, steps=13_500)
     parser.add_argument("weights", type=Path, help="output file, .safetensors")
     parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/detail.safetensors")
+    parser.add_argument("--seed", type=int, default=0, help="give another with --init, or the old samples come again")
     parser.add_argument("--prune", type=float, metavar="TOLERANCE", help="prune them first, as isomer prune does")
     parser.add_argument("--encoder-weights", type=Path, help="ImageNet weights of EfficientNet-Lite0 to start from")
     parser.add_argument("--model", help="main network for the rough maps (default: the earlier, non-commercial one)")
@@ -152,7 +153,7 @@ def main() -> None:
     if arguments.prune:
         tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
         prune_blocks(network, hidden_blocks(network), tensors, arguments.prune)
-    network = train(network, sampler, arguments.steps, arguments.weights)
+    network = train(network, sampler, arguments.steps, arguments.weights, arguments.seed)
     export_detail(network, inputs[:_CALIBRATION], arguments.weights.parent)
 
 
