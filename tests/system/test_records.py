@@ -27,7 +27,7 @@ class Pair(NamedTuple):
 
 @dataclass(eq=False)
 class Node:
-    CACHES = ("cached",)
+    _CACHES = ("cached",)
 
     value: object
     cached: dict | None = None

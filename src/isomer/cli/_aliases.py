@@ -30,6 +30,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "invert behind outline",
         f"tracking {_LAYERS} sticker sticker-side",
         "sticker-for",
+        "bars no-bars reuse no-reuse untouched",
     ),
     "benchmark": (
         "video model size backend device key-interval batch against frames repeats rounds json plot",
@@ -37,6 +38,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "overwrite crop detail help-all",
         "format appearance",
         "tracking",
+        "bars no-bars",
     ),
     "completion": ("", "quiet verbose", "help-all"),
     "convert": (
@@ -47,6 +49,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "invert behind outline",
         f"{_LAYERS} sticker sticker-side",
         "sticker-for",
+        "bars no-bars untouched",
     ),
     "correct": (
         "",
@@ -61,6 +64,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "detail help-all",
         "data names commercial requests-per-minute appearance",
         "tracking",
+        "bars no-bars",
     ),
     "doctor": ("", "json quiet verbose", "help-all"),
     "evaluate": (
@@ -77,6 +81,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "appearance",
         "port no-browser invert behind outline",
         f"camera-size commercial {_LAYERS}",
+        "bars no-bars untouched",
     ),
     "models": ("", "quiet verbose", "help-all"),
     "objects": (
@@ -86,6 +91,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "start end fps crop detail overwrite help-all",
         "names commercial appearance",
         "tracking",
+        "bars no-bars reuse no-reuse",
     ),
     "predict": (
         "model size backend device key-interval views smoothing",
@@ -94,6 +100,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "appearance",
         "keep drop commercial",
         "tracking",
+        "bars no-bars",
     ),
     "prepare": ("layout stills split background unknown flow jobs", "steps max-pixels quiet verbose", "help-all"),
     "prune": ("model output tolerance batches part half", "quiet verbose", "overwrite help-all"),
@@ -106,6 +113,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "invert behind outline",
         f"tracking {_LAYERS} sticker sticker-side",
         "sticker-for",
+        "bars no-bars reuse no-reuse untouched",
     ),
     "serve": (
         "host port data token-file name model size backend device key-interval views smoothing queue upload-mib "
@@ -115,6 +123,7 @@ RELEASED: Mapping[str, tuple[str, ...]] = {
         "detail help-all",
         "names commercial requests-per-minute appearance",
         "tracking",
+        "bars no-bars",
     ),
     "synth": ("cutouts backgrounds size frames count masks seed", "quiet verbose", "overwrite help-all"),
     "train": ("resume dry-run", "quiet verbose", "help-all"),

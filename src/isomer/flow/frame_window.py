@@ -30,7 +30,7 @@ class FrameWindow(ABC):
         cached_frames: Number of frames whose flow is kept, up to 2 MB each.
     """
 
-    CACHES = "_matches", "_steps", "_grays"
+    _CACHES = "_matches", "_steps", "_grays"
 
     def __init__(self, cached_frames: int) -> None:
         self._cached_frames = cached_frames

@@ -1,7 +1,7 @@
 """Store any value that is made of records, containers and arrays, without pickle: loading it runs no foreign code.
 
 A record is an instance of a class. All its attributes are stored, so a new one needs no code here; those that its class
-lists in `CACHES` are stored empty. Shared and circular references are kept.
+lists in `_CACHES` are stored empty. Shared and circular references are kept.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ def save_record(path: Path, value: object, packages: tuple[str, ...], name: Call
             return ["array", number]
         if hasattr(value, "__slots__") and not hasattr(value, "__dict__"):
             raise TypeError(f"{type(value).__qualname__} cannot be stored, because it has slots")
-        caches = getattr(value, "CACHES", ())
+        caches = getattr(value, "_CACHES", ())
         fields = {key: type(item)() if key in caches else item for key, item in getattr(value, "__dict__", {}).items()}
         items = chain(*value.items()) if isinstance(value, dict) else value if isinstance(value, _CONTAINERS) else ()
         lists = _list_arguments(value), items, chain(*fields.items())

@@ -29,7 +29,7 @@ class Track:
         snapshots: Frames by which it is told from the scenery, if no votes do that.
     """
 
-    CACHES = ("_maps",)
+    _CACHES = ("_maps",)
 
     references: list[Memory]
     logits: dict[int, Logits]
