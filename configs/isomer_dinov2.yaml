@@ -1,6 +1,7 @@
 # The network on frozen DINOv2, trained only on data that allows commercial use.
 #   configs/isomer_dinov2/label.sh SOURCES data
 #   isomer train configs/isomer_dinov2.yaml data.root=data
+# For the packaged weights, configs/isomer_dinov2/train.sh runs it, tunes the result and takes a mean.
 # A run that has not reached its last 2000 steps is prolonged by --resume and a larger optimizer.steps.
 output: runs/isomer_dinov2
 log_every: 25
