@@ -63,7 +63,7 @@
 				<port id="0" precision="FP32" names="val_25" />
 			</output>
 		</layer>
-		<layer id="7" name="Constant_770537" type="Const" version="opset1">
+		<layer id="7" name="Constant_924861" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -210,7 +210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="19" name="Constant_1084762" type="Const" version="opset1">
+		<layer id="19" name="Constant_1239080" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -221,7 +221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="20" name="Convert_1084763" type="Convert" version="opset1">
+		<layer id="20" name="Convert_1239081" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -240,7 +240,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="21" name="Constant_1084764" type="Const" version="opset1">
+		<layer id="21" name="Constant_1239082" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -301,7 +301,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="24" name="Reshape_770556" type="Const" version="opset1">
+		<layer id="24" name="Reshape_924880" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1048" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -337,7 +337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="26" name="Maximum_770560" type="Maximum" version="opset1">
+		<layer id="26" name="Maximum_924884" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -464,7 +464,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="33" name="Constant_1084766" type="Const" version="opset1">
+		<layer id="33" name="Constant_1239084" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -476,7 +476,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="34" name="Convert_1084767" type="Convert" version="opset1">
+		<layer id="34" name="Convert_1239085" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -497,7 +497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="35" name="Constant_1084768" type="Const" version="opset1">
+		<layer id="35" name="Constant_1239086" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -563,7 +563,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="38" name="Reshape_770620" type="Const" version="opset1">
+		<layer id="38" name="Reshape_924944" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1848" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -599,7 +599,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="40" name="Maximum_770622" type="Maximum" version="opset1">
+		<layer id="40" name="Maximum_924946" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -686,7 +686,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="47" name="Constant_1084770" type="Const" version="opset1">
+		<layer id="47" name="Constant_1239088" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -697,7 +697,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="48" name="Convert_1084771" type="Convert" version="opset1">
+		<layer id="48" name="Convert_1239089" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -716,7 +716,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="49" name="Constant_1084772" type="Const" version="opset1">
+		<layer id="49" name="Constant_1239090" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -777,7 +777,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="52" name="Reshape_770636" type="Const" version="opset1">
+		<layer id="52" name="Reshape_924960" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="2552" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -860,7 +860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="59" name="Constant_1084774" type="Const" version="opset1">
+		<layer id="59" name="Constant_1239092" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -871,7 +871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="60" name="Convert_1084775" type="Convert" version="opset1">
+		<layer id="60" name="Convert_1239093" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -890,7 +890,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="61" name="Constant_1084776" type="Const" version="opset1">
+		<layer id="61" name="Constant_1239094" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -951,7 +951,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="64" name="Reshape_771957" type="Const" version="opset1">
+		<layer id="64" name="Reshape_926281" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="2784" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1034,7 +1034,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="71" name="Constant_1084778" type="Const" version="opset1">
+		<layer id="71" name="Constant_1239096" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
@@ -1045,7 +1045,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="72" name="Convert_1084779" type="Convert" version="opset1">
+		<layer id="72" name="Convert_1239097" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1064,7 +1064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="73" name="Constant_1084780" type="Const" version="opset1">
+		<layer id="73" name="Constant_1239098" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1125,7 +1125,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="76" name="Reshape_770650" type="Const" version="opset1">
+		<layer id="76" name="Reshape_924974" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1161,7 +1161,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="78" name="Maximum_770652" type="Maximum" version="opset1">
+		<layer id="78" name="Maximum_924976" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1288,7 +1288,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="85" name="Constant_1084782" type="Const" version="opset1">
+		<layer id="85" name="Constant_1239100" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
@@ -1300,7 +1300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="86" name="Convert_1084783" type="Convert" version="opset1">
+		<layer id="86" name="Convert_1239101" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1321,7 +1321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="87" name="Constant_1084784" type="Const" version="opset1">
+		<layer id="87" name="Constant_1239102" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1387,7 +1387,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="90" name="Reshape_770712" type="Const" version="opset1">
+		<layer id="90" name="Reshape_925036" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="4624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1423,7 +1423,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="92" name="Maximum_770714" type="Maximum" version="opset1">
+		<layer id="92" name="Maximum_925038" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1510,7 +1510,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="99" name="Constant_1084786" type="Const" version="opset1">
+		<layer id="99" name="Constant_1239104" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
@@ -1521,7 +1521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="100" name="Convert_1084787" type="Convert" version="opset1">
+		<layer id="100" name="Convert_1239105" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1540,7 +1540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="101" name="Constant_1084788" type="Const" version="opset1">
+		<layer id="101" name="Constant_1239106" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1601,7 +1601,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="104" name="Reshape_770728" type="Const" version="opset1">
+		<layer id="104" name="Reshape_925052" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="5840" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1684,7 +1684,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="111" name="Constant_1084790" type="Const" version="opset1">
+		<layer id="111" name="Constant_1239108" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -1695,7 +1695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="Convert_1084791" type="Convert" version="opset1">
+		<layer id="112" name="Convert_1239109" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1714,7 +1714,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="113" name="Constant_1084792" type="Const" version="opset1">
+		<layer id="113" name="Constant_1239110" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1775,7 +1775,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="116" name="Reshape_770742" type="Const" version="opset1">
+		<layer id="116" name="Reshape_925066" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1811,7 +1811,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="118" name="Maximum_770744" type="Maximum" version="opset1">
+		<layer id="118" name="Maximum_925068" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1938,7 +1938,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="125" name="Constant_1084794" type="Const" version="opset1">
+		<layer id="125" name="Constant_1239112" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
@@ -1950,7 +1950,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="126" name="Convert_1084795" type="Convert" version="opset1">
+		<layer id="126" name="Convert_1239113" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1971,7 +1971,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="127" name="Constant_1084796" type="Const" version="opset1">
+		<layer id="127" name="Constant_1239114" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2037,7 +2037,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="130" name="Reshape_770804" type="Const" version="opset1">
+		<layer id="130" name="Reshape_925128" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="10184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2073,7 +2073,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="132" name="Maximum_770806" type="Maximum" version="opset1">
+		<layer id="132" name="Maximum_925130" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -2160,7 +2160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="139" name="Constant_1084798" type="Const" version="opset1">
+		<layer id="139" name="Constant_1239116" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -2171,7 +2171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="140" name="Convert_1084799" type="Convert" version="opset1">
+		<layer id="140" name="Convert_1239117" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2190,7 +2190,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="141" name="Constant_1084800" type="Const" version="opset1">
+		<layer id="141" name="Constant_1239118" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2251,7 +2251,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="144" name="Reshape_770820" type="Const" version="opset1">
+		<layer id="144" name="Reshape_925144" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="12520" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2406,7 +2406,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="157" name="Constant_1084802" type="Const" version="opset1">
+		<layer id="157" name="Constant_1239120" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -2417,7 +2417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="158" name="Convert_1084803" type="Convert" version="opset1">
+		<layer id="158" name="Convert_1239121" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2436,7 +2436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="159" name="Constant_1084804" type="Const" version="opset1">
+		<layer id="159" name="Constant_1239122" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2497,7 +2497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="Reshape_771971" type="Const" version="opset1">
+		<layer id="162" name="Reshape_926295" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="13304" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2696,7 +2696,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="177" name="Reshape_770528" type="Const" version="opset1">
+		<layer id="177" name="Reshape_924852" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="15728" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2810,7 +2810,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="187" name="Maximum_770497" type="Maximum" version="opset1">
+		<layer id="187" name="Maximum_924821" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -3409,7 +3409,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="229" name="Constant_1084806" type="Const" version="opset1">
+		<layer id="229" name="Constant_1239124" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="16696" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3420,7 +3420,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="230" name="Convert_1084807" type="Convert" version="opset1">
+		<layer id="230" name="Convert_1239125" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3439,7 +3439,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="231" name="Constant_1084808" type="Const" version="opset1">
+		<layer id="231" name="Constant_1239126" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="17080" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3500,7 +3500,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="234" name="Reshape_772027" type="Const" version="opset1">
+		<layer id="234" name="Reshape_926351" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="17176" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3655,7 +3655,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="247" name="Constant_770915" type="Const" version="opset1">
+		<layer id="247" name="Constant_925239" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -3770,7 +3770,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="256" name="Constant_1084810" type="Const" version="opset1">
+		<layer id="256" name="Constant_1239128" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 4, 4, 4" offset="17292" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -3781,7 +3781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="257" name="Convert_1084811" type="Convert" version="opset1">
+		<layer id="257" name="Convert_1239129" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3800,7 +3800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="258" name="Constant_1084812" type="Const" version="opset1">
+		<layer id="258" name="Constant_1239130" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="18316" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3861,7 +3861,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="261" name="Reshape_770931" type="Const" version="opset1">
+		<layer id="261" name="Reshape_925255" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="18380" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3944,7 +3944,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="268" name="Constant_1084814" type="Const" version="opset1">
+		<layer id="268" name="Constant_1239132" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 24, 1, 1" offset="18452" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3955,7 +3955,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="269" name="Convert_1084815" type="Convert" version="opset1">
+		<layer id="269" name="Convert_1239133" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3974,7 +3974,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="270" name="Constant_1084816" type="Const" version="opset1">
+		<layer id="270" name="Constant_1239134" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="18836" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4035,7 +4035,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="273" name="Reshape_770945" type="Const" version="opset1">
+		<layer id="273" name="Reshape_925269" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="18900" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4259,7 +4259,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="290" name="Constant_1084818" type="Const" version="opset1">
+		<layer id="290" name="Constant_1239136" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 3, 3" offset="18976" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -4270,7 +4270,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="291" name="Convert_1084819" type="Convert" version="opset1">
+		<layer id="291" name="Convert_1239137" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4289,7 +4289,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="292" name="Constant_1084820" type="Const" version="opset1">
+		<layer id="292" name="Constant_1239138" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="23584" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4350,7 +4350,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="295" name="Reshape_770964" type="Const" version="opset1">
+		<layer id="295" name="Reshape_925288" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="23648" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4451,7 +4451,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="303" name="Constant_1084822" type="Const" version="opset1">
+		<layer id="303" name="Constant_1239140" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="23716" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -4462,7 +4462,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="304" name="Convert_1084823" type="Convert" version="opset1">
+		<layer id="304" name="Convert_1239141" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4481,7 +4481,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="305" name="Constant_1084824" type="Const" version="opset1">
+		<layer id="305" name="Constant_1239142" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="24100" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4661,7 +4661,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="319" name="Constant_1084826" type="Const" version="opset1">
+		<layer id="319" name="Constant_1239144" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 24, 1, 1" offset="24212" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -4672,7 +4672,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="320" name="Convert_1084827" type="Convert" version="opset1">
+		<layer id="320" name="Convert_1239145" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4691,7 +4691,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="321" name="Constant_1084828" type="Const" version="opset1">
+		<layer id="321" name="Constant_1239146" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="25748" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4752,7 +4752,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="324" name="Reshape_770835" type="Const" version="opset1">
+		<layer id="324" name="Reshape_925159" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="26004" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4788,7 +4788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="326" name="Maximum_770837" type="Maximum" version="opset1">
+		<layer id="326" name="Maximum_925161" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -4915,7 +4915,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="333" name="Constant_1084830" type="Const" version="opset1">
+		<layer id="333" name="Constant_1239148" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="26772" size="1600" />
 			<output>
 				<port id="0" precision="I8">
@@ -4927,7 +4927,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="334" name="Convert_1084831" type="Convert" version="opset1">
+		<layer id="334" name="Convert_1239149" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4948,7 +4948,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="335" name="Constant_1084832" type="Const" version="opset1">
+		<layer id="335" name="Constant_1239150" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="28372" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5014,7 +5014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="338" name="Reshape_770897" type="Const" version="opset1">
+		<layer id="338" name="Reshape_925221" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="28628" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5050,7 +5050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="340" name="Maximum_770899" type="Maximum" version="opset1">
+		<layer id="340" name="Maximum_925223" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5137,7 +5137,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_1084834" type="Const" version="opset1">
+		<layer id="347" name="Constant_1239152" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 64, 1, 1" offset="28884" size="2560" />
 			<output>
 				<port id="0" precision="I8">
@@ -5148,7 +5148,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="Convert_1084835" type="Convert" version="opset1">
+		<layer id="348" name="Convert_1239153" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5167,7 +5167,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="Constant_1084836" type="Const" version="opset1">
+		<layer id="349" name="Constant_1239154" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="31444" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5228,7 +5228,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="352" name="Reshape_770913" type="Const" version="opset1">
+		<layer id="352" name="Reshape_925237" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="31604" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5311,7 +5311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="359" name="Constant_1084838" type="Const" version="opset1">
+		<layer id="359" name="Constant_1239156" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 4, 4" offset="31772" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -5322,7 +5322,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="360" name="Convert_1084839" type="Convert" version="opset1">
+		<layer id="360" name="Convert_1239157" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5341,7 +5341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="361" name="Constant_1084840" type="Const" version="opset1">
+		<layer id="361" name="Constant_1239158" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="42012" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5521,7 +5521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="375" name="Constant_1084842" type="Const" version="opset1">
+		<layer id="375" name="Constant_1239160" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 16, 3, 3" offset="42188" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -5532,7 +5532,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="376" name="Convert_1084843" type="Convert" version="opset1">
+		<layer id="376" name="Convert_1239161" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5551,7 +5551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="377" name="Constant_1084844" type="Const" version="opset1">
+		<layer id="377" name="Constant_1239162" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="46796" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5612,7 +5612,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="380" name="Reshape_770979" type="Const" version="opset1">
+		<layer id="380" name="Reshape_925303" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="46924" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5713,7 +5713,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="388" name="Constant_1084846" type="Const" version="opset1">
+		<layer id="388" name="Constant_1239164" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 32, 1, 1" offset="47056" size="1280" />
 			<output>
 				<port id="0" precision="I8">
@@ -5724,7 +5724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="389" name="Convert_1084847" type="Convert" version="opset1">
+		<layer id="389" name="Convert_1239165" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5743,7 +5743,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="390" name="Constant_1084848" type="Const" version="opset1">
+		<layer id="390" name="Constant_1239166" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="48336" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5923,7 +5923,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="404" name="Constant_1084850" type="Const" version="opset1">
+		<layer id="404" name="Constant_1239168" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 40, 1, 1" offset="48512" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -5934,7 +5934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="405" name="Convert_1084851" type="Convert" version="opset1">
+		<layer id="405" name="Convert_1239169" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5953,7 +5953,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="406" name="Constant_1084852" type="Const" version="opset1">
+		<layer id="406" name="Constant_1239170" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1" offset="54592" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6014,7 +6014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="409" name="Reshape_771030" type="Const" version="opset1">
+		<layer id="409" name="Reshape_925354" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="55200" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6050,7 +6050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="411" name="Maximum_771032" type="Maximum" version="opset1">
+		<layer id="411" name="Maximum_925356" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6177,7 +6177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="418" name="Constant_1084854" type="Const" version="opset1">
+		<layer id="418" name="Constant_1239172" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="57024" size="3800" />
 			<output>
 				<port id="0" precision="I8">
@@ -6189,7 +6189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="419" name="Convert_1084855" type="Convert" version="opset1">
+		<layer id="419" name="Convert_1239173" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6210,7 +6210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="420" name="Constant_1084856" type="Const" version="opset1">
+		<layer id="420" name="Constant_1239174" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="60824" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6276,7 +6276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="423" name="Reshape_771092" type="Const" version="opset1">
+		<layer id="423" name="Reshape_925416" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="61432" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6312,7 +6312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="425" name="Maximum_771094" type="Maximum" version="opset1">
+		<layer id="425" name="Maximum_925418" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6399,7 +6399,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="432" name="Constant_1084858" type="Const" version="opset1">
+		<layer id="432" name="Constant_1239176" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 152, 1, 1" offset="62040" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -6410,7 +6410,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="433" name="Convert_1084859" type="Convert" version="opset1">
+		<layer id="433" name="Convert_1239177" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6429,7 +6429,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="434" name="Constant_1084860" type="Const" version="opset1">
+		<layer id="434" name="Constant_1239178" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="68120" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6490,7 +6490,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="437" name="Reshape_771108" type="Const" version="opset1">
+		<layer id="437" name="Reshape_925432" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="68280" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6645,7 +6645,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="450" name="Constant_1084862" type="Const" version="opset1">
+		<layer id="450" name="Constant_1239180" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 40, 1, 1" offset="68456" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -6656,7 +6656,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="451" name="Convert_1084863" type="Convert" version="opset1">
+		<layer id="451" name="Convert_1239181" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6675,7 +6675,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="452" name="Constant_1084864" type="Const" version="opset1">
+		<layer id="452" name="Constant_1239182" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="70376" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6736,7 +6736,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="455" name="Reshape_771985" type="Const" version="opset1">
+		<layer id="455" name="Reshape_926309" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="70568" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6885,7 +6885,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="468" name="Constant_1084866" type="Const" version="opset1">
+		<layer id="468" name="Constant_1239184" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 16, 1, 1" offset="70772" size="768" />
 			<output>
 				<port id="0" precision="I8">
@@ -6896,7 +6896,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="469" name="Convert_1084867" type="Convert" version="opset1">
+		<layer id="469" name="Convert_1239185" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6915,7 +6915,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="470" name="Constant_1084868" type="Const" version="opset1">
+		<layer id="470" name="Constant_1239186" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="71540" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6976,7 +6976,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="473" name="Reshape_772046" type="Const" version="opset1">
+		<layer id="473" name="Reshape_926370" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="71732" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7131,7 +7131,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="486" name="Constant_1084870" type="Const" version="opset1">
+		<layer id="486" name="Constant_1239188" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 1, 1" offset="71940" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -7142,7 +7142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="487" name="Convert_1084871" type="Convert" version="opset1">
+		<layer id="487" name="Convert_1239189" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7161,7 +7161,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="488" name="Constant_1084872" type="Const" version="opset1">
+		<layer id="488" name="Constant_1239190" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="73476" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7341,7 +7341,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="502" name="Constant_1084874" type="Const" version="opset1">
+		<layer id="502" name="Constant_1239192" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 40, 1, 1" offset="73684" size="3840" />
 			<output>
 				<port id="0" precision="I8">
@@ -7352,7 +7352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="503" name="Convert_1084875" type="Convert" version="opset1">
+		<layer id="503" name="Convert_1239193" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7371,7 +7371,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="504" name="Constant_1084876" type="Const" version="opset1">
+		<layer id="504" name="Constant_1239194" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="77524" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7432,7 +7432,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="507" name="Reshape_771123" type="Const" version="opset1">
+		<layer id="507" name="Reshape_925447" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="77908" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7468,7 +7468,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="Maximum_771125" type="Maximum" version="opset1">
+		<layer id="509" name="Maximum_925449" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7595,7 +7595,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="516" name="Constant_1084878" type="Const" version="opset1">
+		<layer id="516" name="Constant_1239196" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="79060" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -7607,7 +7607,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="517" name="Convert_1084879" type="Convert" version="opset1">
+		<layer id="517" name="Convert_1239197" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7628,7 +7628,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="518" name="Constant_1084880" type="Const" version="opset1">
+		<layer id="518" name="Constant_1239198" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="79924" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7694,7 +7694,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="521" name="Reshape_771185" type="Const" version="opset1">
+		<layer id="521" name="Reshape_925509" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="80308" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7730,7 +7730,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="523" name="Maximum_771187" type="Maximum" version="opset1">
+		<layer id="523" name="Maximum_925511" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7817,7 +7817,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="Constant_1084882" type="Const" version="opset1">
+		<layer id="530" name="Constant_1239200" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 96, 1, 1" offset="80692" size="7680" />
 			<output>
 				<port id="0" precision="I8">
@@ -7828,7 +7828,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="531" name="Convert_1084883" type="Convert" version="opset1">
+		<layer id="531" name="Convert_1239201" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7847,7 +7847,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="532" name="Constant_1084884" type="Const" version="opset1">
+		<layer id="532" name="Constant_1239202" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="88372" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7908,7 +7908,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="535" name="Reshape_771201" type="Const" version="opset1">
+		<layer id="535" name="Reshape_925525" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="88692" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7991,7 +7991,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="542" name="Constant_1084886" type="Const" version="opset1">
+		<layer id="542" name="Constant_1239204" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 80, 1, 1" offset="89020" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -8002,7 +8002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="543" name="Convert_1084887" type="Convert" version="opset1">
+		<layer id="543" name="Convert_1239205" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8021,7 +8021,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="544" name="Constant_1084888" type="Const" version="opset1">
+		<layer id="544" name="Constant_1239206" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1" offset="110140" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8082,7 +8082,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="547" name="Reshape_771215" type="Const" version="opset1">
+		<layer id="547" name="Reshape_925539" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="111196" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8118,7 +8118,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="549" name="Maximum_771217" type="Maximum" version="opset1">
+		<layer id="549" name="Maximum_925541" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8245,7 +8245,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="556" name="Constant_1084890" type="Const" version="opset1">
+		<layer id="556" name="Constant_1239208" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="114364" size="2376" />
 			<output>
 				<port id="0" precision="I8">
@@ -8257,7 +8257,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="557" name="Convert_1084891" type="Convert" version="opset1">
+		<layer id="557" name="Convert_1239209" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8278,7 +8278,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="558" name="Constant_1084892" type="Const" version="opset1">
+		<layer id="558" name="Constant_1239210" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="116740" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8344,7 +8344,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="561" name="Reshape_771277" type="Const" version="opset1">
+		<layer id="561" name="Reshape_925601" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="117796" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8380,7 +8380,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="563" name="Maximum_771279" type="Maximum" version="opset1">
+		<layer id="563" name="Maximum_925603" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8467,7 +8467,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="570" name="Constant_1084894" type="Const" version="opset1">
+		<layer id="570" name="Constant_1239212" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 264, 1, 1" offset="118852" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -8478,7 +8478,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="571" name="Convert_1084895" type="Convert" version="opset1">
+		<layer id="571" name="Convert_1239213" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8497,7 +8497,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="572" name="Constant_1084896" type="Const" version="opset1">
+		<layer id="572" name="Constant_1239214" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="139972" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8558,7 +8558,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="575" name="Reshape_771293" type="Const" version="opset1">
+		<layer id="575" name="Reshape_925617" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="140292" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8713,7 +8713,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="588" name="Constant_1084898" type="Const" version="opset1">
+		<layer id="588" name="Constant_1239216" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 80, 1, 1" offset="140628" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -8724,7 +8724,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="589" name="Convert_1084899" type="Convert" version="opset1">
+		<layer id="589" name="Convert_1239217" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8743,7 +8743,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="590" name="Constant_1084900" type="Const" version="opset1">
+		<layer id="590" name="Constant_1239218" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1" offset="160468" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8804,7 +8804,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="593" name="Reshape_771308" type="Const" version="opset1">
+		<layer id="593" name="Reshape_925632" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 248, 1, 1" offset="161460" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8840,7 +8840,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="595" name="Maximum_771310" type="Maximum" version="opset1">
+		<layer id="595" name="Maximum_925634" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8967,7 +8967,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="602" name="Constant_1084902" type="Const" version="opset1">
+		<layer id="602" name="Constant_1239220" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="164436" size="2232" />
 			<output>
 				<port id="0" precision="I8">
@@ -8979,7 +8979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="603" name="Convert_1084903" type="Convert" version="opset1">
+		<layer id="603" name="Convert_1239221" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9000,7 +9000,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="604" name="Constant_1084904" type="Const" version="opset1">
+		<layer id="604" name="Constant_1239222" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="166668" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9066,7 +9066,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="607" name="Reshape_771370" type="Const" version="opset1">
+		<layer id="607" name="Reshape_925694" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 248, 1, 1" offset="167660" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9102,7 +9102,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="609" name="Maximum_771372" type="Maximum" version="opset1">
+		<layer id="609" name="Maximum_925696" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9189,7 +9189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="Constant_1084906" type="Const" version="opset1">
+		<layer id="616" name="Constant_1239224" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 248, 1, 1" offset="168652" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -9200,7 +9200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="617" name="Convert_1084907" type="Convert" version="opset1">
+		<layer id="617" name="Convert_1239225" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9219,7 +9219,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="618" name="Constant_1084908" type="Const" version="opset1">
+		<layer id="618" name="Constant_1239226" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="188492" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9280,7 +9280,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="621" name="Reshape_771386" type="Const" version="opset1">
+		<layer id="621" name="Reshape_925710" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="188812" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9435,7 +9435,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="634" name="Constant_1084910" type="Const" version="opset1">
+		<layer id="634" name="Constant_1239228" type="Const" version="opset1">
 			<data element_type="i8" shape="200, 80, 1, 1" offset="189148" size="16000" />
 			<output>
 				<port id="0" precision="I8">
@@ -9446,7 +9446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="635" name="Convert_1084911" type="Convert" version="opset1">
+		<layer id="635" name="Convert_1239229" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9465,7 +9465,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="636" name="Constant_1084912" type="Const" version="opset1">
+		<layer id="636" name="Constant_1239230" type="Const" version="opset1">
 			<data element_type="f32" shape="200, 1, 1, 1" offset="205148" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9526,7 +9526,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="639" name="Reshape_771401" type="Const" version="opset1">
+		<layer id="639" name="Reshape_925725" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 200, 1, 1" offset="205948" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9562,7 +9562,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="641" name="Maximum_771403" type="Maximum" version="opset1">
+		<layer id="641" name="Maximum_925727" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9689,7 +9689,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Constant_1084914" type="Const" version="opset1">
+		<layer id="648" name="Constant_1239232" type="Const" version="opset1">
 			<data element_type="i8" shape="200, 1, 1, 5, 5" offset="208348" size="5000" />
 			<output>
 				<port id="0" precision="I8">
@@ -9701,7 +9701,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="649" name="Convert_1084915" type="Convert" version="opset1">
+		<layer id="649" name="Convert_1239233" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9722,7 +9722,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="650" name="Constant_1084916" type="Const" version="opset1">
+		<layer id="650" name="Constant_1239234" type="Const" version="opset1">
 			<data element_type="f32" shape="200, 1, 1, 1, 1" offset="213348" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9788,7 +9788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="653" name="Reshape_771463" type="Const" version="opset1">
+		<layer id="653" name="Reshape_925787" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 200, 1, 1" offset="214148" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9824,7 +9824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="655" name="Maximum_771465" type="Maximum" version="opset1">
+		<layer id="655" name="Maximum_925789" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9911,7 +9911,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Constant_1084918" type="Const" version="opset1">
+		<layer id="662" name="Constant_1239236" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 200, 1, 1" offset="214948" size="22400" />
 			<output>
 				<port id="0" precision="I8">
@@ -9922,7 +9922,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="663" name="Convert_1084919" type="Convert" version="opset1">
+		<layer id="663" name="Convert_1239237" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9941,7 +9941,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="664" name="Constant_1084920" type="Const" version="opset1">
+		<layer id="664" name="Constant_1239238" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="237348" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10002,7 +10002,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="667" name="Reshape_771479" type="Const" version="opset1">
+		<layer id="667" name="Reshape_925803" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="237796" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10085,7 +10085,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="674" name="Constant_1084922" type="Const" version="opset1">
+		<layer id="674" name="Constant_1239240" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 112, 1, 1" offset="238252" size="42112" />
 			<output>
 				<port id="0" precision="I8">
@@ -10096,7 +10096,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="675" name="Convert_1084923" type="Convert" version="opset1">
+		<layer id="675" name="Convert_1239241" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10115,7 +10115,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="676" name="Constant_1084924" type="Const" version="opset1">
+		<layer id="676" name="Constant_1239242" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1" offset="280364" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10176,7 +10176,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="679" name="Reshape_771493" type="Const" version="opset1">
+		<layer id="679" name="Reshape_925817" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="281868" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10212,7 +10212,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="681" name="Maximum_771495" type="Maximum" version="opset1">
+		<layer id="681" name="Maximum_925819" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10339,7 +10339,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="688" name="Constant_1084926" type="Const" version="opset1">
+		<layer id="688" name="Constant_1239244" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="286380" size="9400" />
 			<output>
 				<port id="0" precision="I8">
@@ -10351,7 +10351,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="689" name="Convert_1084927" type="Convert" version="opset1">
+		<layer id="689" name="Convert_1239245" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10372,7 +10372,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="690" name="Constant_1084928" type="Const" version="opset1">
+		<layer id="690" name="Constant_1239246" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="295780" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10438,7 +10438,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="693" name="Reshape_771555" type="Const" version="opset1">
+		<layer id="693" name="Reshape_925879" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="297284" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10474,7 +10474,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="695" name="Maximum_771557" type="Maximum" version="opset1">
+		<layer id="695" name="Maximum_925881" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10561,7 +10561,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="702" name="Constant_1084930" type="Const" version="opset1">
+		<layer id="702" name="Constant_1239248" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 376, 1, 1" offset="298788" size="42112" />
 			<output>
 				<port id="0" precision="I8">
@@ -10572,7 +10572,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="703" name="Convert_1084931" type="Convert" version="opset1">
+		<layer id="703" name="Convert_1239249" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10591,7 +10591,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="704" name="Constant_1084932" type="Const" version="opset1">
+		<layer id="704" name="Constant_1239250" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="340900" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10652,7 +10652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="707" name="Reshape_771571" type="Const" version="opset1">
+		<layer id="707" name="Reshape_925895" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="341348" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10807,7 +10807,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="720" name="Constant_1084934" type="Const" version="opset1">
+		<layer id="720" name="Constant_1239252" type="Const" version="opset1">
 			<data element_type="i8" shape="360, 112, 1, 1" offset="341812" size="40320" />
 			<output>
 				<port id="0" precision="I8">
@@ -10818,7 +10818,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="721" name="Convert_1084935" type="Convert" version="opset1">
+		<layer id="721" name="Convert_1239253" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10837,7 +10837,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="722" name="Constant_1084936" type="Const" version="opset1">
+		<layer id="722" name="Constant_1239254" type="Const" version="opset1">
 			<data element_type="f32" shape="360, 1, 1, 1" offset="382132" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10898,7 +10898,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="725" name="Reshape_771586" type="Const" version="opset1">
+		<layer id="725" name="Reshape_925910" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 360, 1, 1" offset="383572" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10934,7 +10934,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="727" name="Maximum_771588" type="Maximum" version="opset1">
+		<layer id="727" name="Maximum_925912" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11061,7 +11061,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="734" name="Constant_1084938" type="Const" version="opset1">
+		<layer id="734" name="Constant_1239256" type="Const" version="opset1">
 			<data element_type="i8" shape="360, 1, 1, 5, 5" offset="387892" size="9000" />
 			<output>
 				<port id="0" precision="I8">
@@ -11073,7 +11073,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="735" name="Convert_1084939" type="Convert" version="opset1">
+		<layer id="735" name="Convert_1239257" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11094,7 +11094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="736" name="Constant_1084940" type="Const" version="opset1">
+		<layer id="736" name="Constant_1239258" type="Const" version="opset1">
 			<data element_type="f32" shape="360, 1, 1, 1, 1" offset="396892" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11160,7 +11160,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="739" name="Reshape_771648" type="Const" version="opset1">
+		<layer id="739" name="Reshape_925972" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 360, 1, 1" offset="398332" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11196,7 +11196,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="741" name="Maximum_771650" type="Maximum" version="opset1">
+		<layer id="741" name="Maximum_925974" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11283,7 +11283,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="748" name="Constant_1084942" type="Const" version="opset1">
+		<layer id="748" name="Constant_1239260" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 360, 1, 1" offset="399772" size="40320" />
 			<output>
 				<port id="0" precision="I8">
@@ -11294,7 +11294,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="749" name="Convert_1084943" type="Convert" version="opset1">
+		<layer id="749" name="Convert_1239261" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11313,7 +11313,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="750" name="Constant_1084944" type="Const" version="opset1">
+		<layer id="750" name="Constant_1239262" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="440092" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11374,7 +11374,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="753" name="Reshape_771664" type="Const" version="opset1">
+		<layer id="753" name="Reshape_925988" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="440540" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11529,7 +11529,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="766" name="Constant_1084946" type="Const" version="opset1">
+		<layer id="766" name="Constant_1239264" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 112, 1, 1" offset="441004" size="7168" />
 			<output>
 				<port id="0" precision="I8">
@@ -11540,7 +11540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="767" name="Convert_1084947" type="Convert" version="opset1">
+		<layer id="767" name="Convert_1239265" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11559,7 +11559,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="768" name="Constant_1084948" type="Const" version="opset1">
+		<layer id="768" name="Constant_1239266" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="448172" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11620,7 +11620,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="771" name="Reshape_771999" type="Const" version="opset1">
+		<layer id="771" name="Reshape_926323" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="448428" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11769,7 +11769,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="784" name="Constant_1084950" type="Const" version="opset1">
+		<layer id="784" name="Constant_1239268" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 16, 1, 1" offset="448696" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -11780,7 +11780,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="785" name="Convert_1084951" type="Convert" version="opset1">
+		<layer id="785" name="Convert_1239269" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11799,7 +11799,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="786" name="Constant_1084952" type="Const" version="opset1">
+		<layer id="786" name="Constant_1239270" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="449720" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11860,7 +11860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="789" name="Reshape_772065" type="Const" version="opset1">
+		<layer id="789" name="Reshape_926389" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="449976" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12015,7 +12015,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="802" name="Constant_1084954" type="Const" version="opset1">
+		<layer id="802" name="Constant_1239272" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 3, 3" offset="450248" size="13824" />
 			<output>
 				<port id="0" precision="I8">
@@ -12026,7 +12026,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="803" name="Convert_1084955" type="Convert" version="opset1">
+		<layer id="803" name="Convert_1239273" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12045,7 +12045,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Constant_1084956" type="Const" version="opset1">
+		<layer id="804" name="Constant_1239274" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="464072" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12106,7 +12106,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="807" name="Reshape_770994" type="Const" version="opset1">
+		<layer id="807" name="Reshape_925318" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="464264" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12207,7 +12207,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="815" name="Constant_1084958" type="Const" version="opset1">
+		<layer id="815" name="Constant_1239276" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 48, 1, 1" offset="464460" size="3072" />
 			<output>
 				<port id="0" precision="I8">
@@ -12218,7 +12218,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="816" name="Convert_1084959" type="Convert" version="opset1">
+		<layer id="816" name="Convert_1239277" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12237,7 +12237,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="817" name="Constant_1084960" type="Const" version="opset1">
+		<layer id="817" name="Constant_1239278" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="467532" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12417,7 +12417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="831" name="Constant_1084962" type="Const" version="opset1">
+		<layer id="831" name="Constant_1239280" type="Const" version="opset1">
 			<data element_type="i8" shape="280, 112, 1, 1" offset="467804" size="31360" />
 			<output>
 				<port id="0" precision="I8">
@@ -12428,7 +12428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="832" name="Convert_1084963" type="Convert" version="opset1">
+		<layer id="832" name="Convert_1239281" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12447,7 +12447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="833" name="Constant_1084964" type="Const" version="opset1">
+		<layer id="833" name="Constant_1239282" type="Const" version="opset1">
 			<data element_type="f32" shape="280, 1, 1, 1" offset="499164" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12508,7 +12508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="836" name="Reshape_771679" type="Const" version="opset1">
+		<layer id="836" name="Reshape_926003" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 280, 1, 1" offset="500284" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12544,7 +12544,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="838" name="Maximum_771681" type="Maximum" version="opset1">
+		<layer id="838" name="Maximum_926005" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12671,7 +12671,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="Constant_1084966" type="Const" version="opset1">
+		<layer id="845" name="Constant_1239284" type="Const" version="opset1">
 			<data element_type="i8" shape="280, 1, 1, 5, 5" offset="503644" size="7000" />
 			<output>
 				<port id="0" precision="I8">
@@ -12683,7 +12683,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="Convert_1084967" type="Convert" version="opset1">
+		<layer id="846" name="Convert_1239285" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12704,7 +12704,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="847" name="Constant_1084968" type="Const" version="opset1">
+		<layer id="847" name="Constant_1239286" type="Const" version="opset1">
 			<data element_type="f32" shape="280, 1, 1, 1, 1" offset="510644" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12770,7 +12770,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="850" name="Reshape_771741" type="Const" version="opset1">
+		<layer id="850" name="Reshape_926065" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 280, 1, 1" offset="511764" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12806,7 +12806,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="852" name="Maximum_771743" type="Maximum" version="opset1">
+		<layer id="852" name="Maximum_926067" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12893,7 +12893,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Constant_1084970" type="Const" version="opset1">
+		<layer id="859" name="Constant_1239288" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 280, 1, 1" offset="512884" size="53760" />
 			<output>
 				<port id="0" precision="I8">
@@ -12904,7 +12904,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="Convert_1084971" type="Convert" version="opset1">
+		<layer id="860" name="Convert_1239289" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12923,7 +12923,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="861" name="Constant_1084972" type="Const" version="opset1">
+		<layer id="861" name="Constant_1239290" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="566644" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12984,7 +12984,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="864" name="Reshape_771757" type="Const" version="opset1">
+		<layer id="864" name="Reshape_926081" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 192, 1, 1" offset="567412" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13067,7 +13067,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="871" name="Constant_1084974" type="Const" version="opset1">
+		<layer id="871" name="Constant_1239292" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 192, 1, 1" offset="568188" size="86016" />
 			<output>
 				<port id="0" precision="I8">
@@ -13078,7 +13078,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="872" name="Convert_1084975" type="Convert" version="opset1">
+		<layer id="872" name="Convert_1239293" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13097,7 +13097,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="873" name="Constant_1084976" type="Const" version="opset1">
+		<layer id="873" name="Constant_1239294" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1" offset="654204" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13158,7 +13158,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="876" name="Reshape_771771" type="Const" version="opset1">
+		<layer id="876" name="Reshape_926095" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 448, 1, 1" offset="655996" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13194,7 +13194,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="878" name="Maximum_771773" type="Maximum" version="opset1">
+		<layer id="878" name="Maximum_926097" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13321,7 +13321,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="885" name="Constant_1084978" type="Const" version="opset1">
+		<layer id="885" name="Constant_1239296" type="Const" version="opset1">
 			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="661372" size="11200" />
 			<output>
 				<port id="0" precision="I8">
@@ -13333,7 +13333,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="886" name="Convert_1084979" type="Convert" version="opset1">
+		<layer id="886" name="Convert_1239297" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13354,7 +13354,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="887" name="Constant_1084980" type="Const" version="opset1">
+		<layer id="887" name="Constant_1239298" type="Const" version="opset1">
 			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="672572" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13420,7 +13420,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="890" name="Reshape_771833" type="Const" version="opset1">
+		<layer id="890" name="Reshape_926157" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 448, 1, 1" offset="674364" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13456,7 +13456,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="892" name="Maximum_771835" type="Maximum" version="opset1">
+		<layer id="892" name="Maximum_926159" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13543,7 +13543,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="899" name="Constant_1084982" type="Const" version="opset1">
+		<layer id="899" name="Constant_1239300" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 448, 1, 1" offset="676156" size="86016" />
 			<output>
 				<port id="0" precision="I8">
@@ -13554,7 +13554,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="900" name="Convert_1084983" type="Convert" version="opset1">
+		<layer id="900" name="Convert_1239301" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13573,7 +13573,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="901" name="Constant_1084984" type="Const" version="opset1">
+		<layer id="901" name="Constant_1239302" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="762172" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13634,7 +13634,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="904" name="Reshape_771849" type="Const" version="opset1">
+		<layer id="904" name="Reshape_926173" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 192, 1, 1" offset="762940" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13789,7 +13789,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="917" name="Constant_1084986" type="Const" version="opset1">
+		<layer id="917" name="Constant_1239304" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 192, 1, 1" offset="763724" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -13800,7 +13800,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="918" name="Convert_1084987" type="Convert" version="opset1">
+		<layer id="918" name="Convert_1239305" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13819,7 +13819,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="919" name="Constant_1084988" type="Const" version="opset1">
+		<layer id="919" name="Constant_1239306" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1" offset="835916" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13880,7 +13880,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="922" name="Reshape_771864" type="Const" version="opset1">
+		<layer id="922" name="Reshape_926188" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="837420" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13916,7 +13916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="924" name="Maximum_771866" type="Maximum" version="opset1">
+		<layer id="924" name="Maximum_926190" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -14043,7 +14043,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="931" name="Constant_1084990" type="Const" version="opset1">
+		<layer id="931" name="Constant_1239308" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="840428" size="9400" />
 			<output>
 				<port id="0" precision="I8">
@@ -14055,7 +14055,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="932" name="Convert_1084991" type="Convert" version="opset1">
+		<layer id="932" name="Convert_1239309" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14076,7 +14076,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="933" name="Constant_1084992" type="Const" version="opset1">
+		<layer id="933" name="Constant_1239310" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="849828" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14142,7 +14142,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="936" name="Reshape_771926" type="Const" version="opset1">
+		<layer id="936" name="Reshape_926250" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="851332" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14178,7 +14178,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="938" name="Maximum_771928" type="Maximum" version="opset1">
+		<layer id="938" name="Maximum_926252" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -14265,7 +14265,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="945" name="Constant_1084994" type="Const" version="opset1">
+		<layer id="945" name="Constant_1239312" type="Const" version="opset1">
 			<data element_type="i8" shape="192, 376, 1, 1" offset="852840" size="72192" />
 			<output>
 				<port id="0" precision="I8">
@@ -14276,7 +14276,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="946" name="Convert_1084995" type="Convert" version="opset1">
+		<layer id="946" name="Convert_1239313" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14295,7 +14295,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="947" name="Constant_1084996" type="Const" version="opset1">
+		<layer id="947" name="Constant_1239314" type="Const" version="opset1">
 			<data element_type="f32" shape="192, 1, 1, 1" offset="925032" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14356,7 +14356,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="950" name="Reshape_771942" type="Const" version="opset1">
+		<layer id="950" name="Reshape_926266" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 192, 1, 1" offset="925800" size="768" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14511,7 +14511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="963" name="Constant_1084998" type="Const" version="opset1">
+		<layer id="963" name="Constant_1239316" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 192, 1, 1" offset="926584" size="18432" />
 			<output>
 				<port id="0" precision="I8">
@@ -14522,7 +14522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="964" name="Convert_1084999" type="Convert" version="opset1">
+		<layer id="964" name="Convert_1239317" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14541,7 +14541,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="965" name="Constant_1085000" type="Const" version="opset1">
+		<layer id="965" name="Constant_1239318" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="945016" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14602,7 +14602,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="968" name="Reshape_772013" type="Const" version="opset1">
+		<layer id="968" name="Reshape_926337" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="945400" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14751,7 +14751,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="981" name="Constant_1085002" type="Const" version="opset1">
+		<layer id="981" name="Constant_1239320" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 16, 1, 1" offset="945796" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -14762,7 +14762,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="982" name="Convert_1085003" type="Convert" version="opset1">
+		<layer id="982" name="Convert_1239321" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14781,7 +14781,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="983" name="Constant_1085004" type="Const" version="opset1">
+		<layer id="983" name="Constant_1239322" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="947332" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14842,7 +14842,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="986" name="Reshape_772084" type="Const" version="opset1">
+		<layer id="986" name="Reshape_926408" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="947716" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -14997,7 +14997,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="999" name="Constant_1085006" type="Const" version="opset1">
+		<layer id="999" name="Constant_1239324" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 48, 3, 3" offset="948116" size="27648" />
 			<output>
 				<port id="0" precision="I8">
@@ -15008,7 +15008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1000" name="Convert_1085007" type="Convert" version="opset1">
+		<layer id="1000" name="Convert_1239325" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15027,7 +15027,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1001" name="Constant_1085008" type="Const" version="opset1">
+		<layer id="1001" name="Constant_1239326" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="975764" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15088,7 +15088,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1004" name="Reshape_771009" type="Const" version="opset1">
+		<layer id="1004" name="Reshape_925333" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="976020" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15189,7 +15189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1012" name="Constant_1085010" type="Const" version="opset1">
+		<layer id="1012" name="Constant_1239328" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 64, 1, 1" offset="976280" size="6144" />
 			<output>
 				<port id="0" precision="I8">
@@ -15200,7 +15200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1013" name="Convert_1085011" type="Convert" version="opset1">
+		<layer id="1013" name="Convert_1239329" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15219,7 +15219,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1014" name="Constant_1085012" type="Const" version="opset1">
+		<layer id="1014" name="Constant_1239330" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="982424" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15417,7 +15417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1029" name="Constant_1085014" type="Const" version="opset1">
+		<layer id="1029" name="Constant_1239332" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 96, 3, 3" offset="982820" size="82944" />
 			<output>
 				<port id="0" precision="I8">
@@ -15428,7 +15428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1030" name="Convert_1085015" type="Convert" version="opset1">
+		<layer id="1030" name="Convert_1239333" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15447,7 +15447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1031" name="Constant_1085016" type="Const" version="opset1">
+		<layer id="1031" name="Constant_1239334" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="1065764" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15508,7 +15508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1034" name="Reshape_772103" type="Const" version="opset1">
+		<layer id="1034" name="Reshape_926427" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="1066148" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15609,7 +15609,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1042" name="Constant_1085018" type="Const" version="opset1">
+		<layer id="1042" name="Constant_1239336" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 96, 1, 1" offset="1066536" size="6144" />
 			<output>
 				<port id="0" precision="I8">
@@ -15620,7 +15620,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1043" name="Convert_1085019" type="Convert" version="opset1">
+		<layer id="1043" name="Convert_1239337" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15639,7 +15639,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1044" name="Constant_1085020" type="Const" version="opset1">
+		<layer id="1044" name="Constant_1239338" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="1072680" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15700,7 +15700,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1047" name="Reshape_772118" type="Const" version="opset1">
+		<layer id="1047" name="Reshape_926442" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="1072936" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -15997,7 +15997,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1073" name="Constant_1085022" type="Const" version="opset1">
+		<layer id="1073" name="Constant_1239340" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 64, 3, 3" offset="1073236" size="36864" />
 			<output>
 				<port id="0" precision="I8">
@@ -16008,7 +16008,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1074" name="Convert_1085023" type="Convert" version="opset1">
+		<layer id="1074" name="Convert_1239341" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16027,7 +16027,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1075" name="Constant_1085024" type="Const" version="opset1">
+		<layer id="1075" name="Constant_1239342" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="1110100" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16088,7 +16088,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1078" name="Reshape_772137" type="Const" version="opset1">
+		<layer id="1078" name="Reshape_926461" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="1110356" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16261,7 +16261,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1092" name="Constant_1085026" type="Const" version="opset1">
+		<layer id="1092" name="Constant_1239344" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 64, 1, 1" offset="1110624" size="3072" />
 			<output>
 				<port id="0" precision="I8">
@@ -16272,7 +16272,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1093" name="Convert_1085027" type="Convert" version="opset1">
+		<layer id="1093" name="Convert_1239345" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16291,7 +16291,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1094" name="Constant_1085028" type="Const" version="opset1">
+		<layer id="1094" name="Constant_1239346" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="1113696" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16352,7 +16352,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1097" name="Reshape_772153" type="Const" version="opset1">
+		<layer id="1097" name="Reshape_926477" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="1113888" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16641,7 +16641,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1122" name="Constant_1085030" type="Const" version="opset1">
+		<layer id="1122" name="Constant_1239348" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 48, 3, 3" offset="1114104" size="20736" />
 			<output>
 				<port id="0" precision="I8">
@@ -16652,7 +16652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1123" name="Convert_1085031" type="Convert" version="opset1">
+		<layer id="1123" name="Convert_1239349" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16671,7 +16671,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1124" name="Constant_1085032" type="Const" version="opset1">
+		<layer id="1124" name="Constant_1239350" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="1134840" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16732,7 +16732,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1127" name="Reshape_772171" type="Const" version="opset1">
+		<layer id="1127" name="Reshape_926495" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="1135032" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16905,7 +16905,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1141" name="Constant_1085034" type="Const" version="opset1">
+		<layer id="1141" name="Constant_1239352" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 48, 1, 1" offset="1135236" size="1152" />
 			<output>
 				<port id="0" precision="I8">
@@ -16916,7 +16916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1142" name="Convert_1085035" type="Convert" version="opset1">
+		<layer id="1142" name="Convert_1239353" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16935,7 +16935,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1143" name="Constant_1085036" type="Const" version="opset1">
+		<layer id="1143" name="Constant_1239354" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="1136388" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -16996,7 +16996,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1146" name="Reshape_772187" type="Const" version="opset1">
+		<layer id="1146" name="Reshape_926511" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="1136484" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17285,7 +17285,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1171" name="Constant_1085038" type="Const" version="opset1">
+		<layer id="1171" name="Constant_1239356" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 3, 3" offset="1136604" size="5184" />
 			<output>
 				<port id="0" precision="I8">
@@ -17296,7 +17296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1172" name="Convert_1085039" type="Convert" version="opset1">
+		<layer id="1172" name="Convert_1239357" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17315,7 +17315,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1173" name="Constant_1085040" type="Const" version="opset1">
+		<layer id="1173" name="Constant_1239358" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="1141788" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17376,7 +17376,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1176" name="Reshape_772205" type="Const" version="opset1">
+		<layer id="1176" name="Reshape_926529" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="1141884" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17549,7 +17549,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1190" name="Constant_1085042" type="Const" version="opset1">
+		<layer id="1190" name="Constant_1239360" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 24, 1, 1" offset="1141992" size="192" />
 			<output>
 				<port id="0" precision="I8">
@@ -17560,7 +17560,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1191" name="Convert_1085043" type="Convert" version="opset1">
+		<layer id="1191" name="Convert_1239361" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17579,7 +17579,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1192" name="Constant_1085044" type="Const" version="opset1">
+		<layer id="1192" name="Constant_1239362" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="1142184" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17640,7 +17640,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1195" name="Reshape_772221" type="Const" version="opset1">
+		<layer id="1195" name="Reshape_926545" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="1142216" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -17929,7 +17929,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1220" name="Constant_1085046" type="Const" version="opset1">
+		<layer id="1220" name="Constant_1239364" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 8, 3, 3" offset="1142276" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -17940,7 +17940,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1221" name="Convert_1085047" type="Convert" version="opset1">
+		<layer id="1221" name="Convert_1239365" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17959,7 +17959,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1222" name="Constant_1085048" type="Const" version="opset1">
+		<layer id="1222" name="Constant_1239366" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="1142852" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18020,7 +18020,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1225" name="Reshape_772239" type="Const" version="opset1">
+		<layer id="1225" name="Reshape_926563" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="1142884" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18182,7 +18182,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1236" name="Reshape_772255" type="Const" version="opset1">
+		<layer id="1236" name="Reshape_926579" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 1, 1, 1" offset="1143212" size="4" />
 			<output>
 				<port id="0" precision="FP32">
@@ -18224,7 +18224,7 @@
 				<port id="0" precision="I64" names="val_391" />
 			</output>
 		</layer>
-		<layer id="1239" name="Constant_772274" type="Const" version="opset1">
+		<layer id="1239" name="Constant_926598" type="Const" version="opset1">
 			<data element_type="i64" shape="" offset="13408" size="8" />
 			<output>
 				<port id="0" precision="I64" />
@@ -18286,7 +18286,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1243" name="Reshape_772269" type="Const" version="opset1">
+		<layer id="1243" name="Reshape_926593" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 3, 1, 1" offset="1143512" size="12" />
 			<output>
 				<port id="0" precision="FP32">
