@@ -82,7 +82,7 @@ class TrackingRules:
     # its networks would take longer to load than it saves
     check_start: int = 480
     # gap from which on filling takes a small close-up
-    small_gap: float = 1.35
+    small_gap: float = 1.0
 
 
 TRACKING = TrackingRules()
@@ -104,7 +104,7 @@ class KeyFramePace:
     max_savings: float
 
 
-SPARSE = KeyFramePace(is_dense=False, max_gap=2.5, motion_urgency=3, allowance=1.5, max_savings=24)
+SPARSE = KeyFramePace(is_dense=False, max_gap=4, motion_urgency=3, allowance=1.5, max_savings=24)
 """The pace of the default."""
 DENSE = KeyFramePace(is_dense=True, max_gap=1, motion_urgency=1.5, allowance=3, max_savings=48)
 """The pace for the best quality, and for hiding, where no limb may be late."""

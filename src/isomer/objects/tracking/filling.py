@@ -30,7 +30,7 @@ from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
 from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
 
-_FLOW_WEIGHT = 1.5  # of the logits that the flow brings, where it is reliable; they have twice the resolution
+_FLOW_WEIGHT = 1.2  # of the logits that the flow brings, where it is reliable; they have twice the resolution
 _TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
 _HAIR_CELL = 8  # side of a pixel of the map of hair, in those of the other maps
