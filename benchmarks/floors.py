@@ -5,7 +5,7 @@
 DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh` and `clips`. A score holds
 if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*. With `--against`, the command of an
 installation of version 0.6.0, the limits on processor time are checked too, as the set `time`; that needs `ffmpeg`. The
-exit code is 1 if a floor or a limit is broken. Floors that no release has reached yet are shown, but do not set it.
+exit code is 1 if a floor or a limit is broken.
 """
 
 from __future__ import annotations
@@ -72,9 +72,6 @@ FLOORS = {
 }
 """Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""
 
-NOT_YET_REACHED = {("default", "points", measure) for measure in FLOORS["default"]["points"]}
-"""Floors that no release has reached, as (quality, set, measure). Remove one as soon as it holds."""
-
 TIME_LIMITS = {quality: {"whole": 1.2, "presenter": 1.2} for quality in QUALITIES}
 """Processor time as a multiple of that of 0.6.0, by quality and job. The presenter is in HD, over a photograph."""
 
@@ -102,13 +99,6 @@ class Check(NamedTuple):
         """Whether the value is worse than the floor by more than the tolerance, or is not a number."""
         loss = self.floor - self.value if self.measure in _HIGHER_IS_BETTER else self.value - self.floor
         return not round(loss, 6) <= self.tolerance
-
-    @property
-    def verdict(self) -> str:
-        """The last cell of its row."""
-        if not self.is_broken:
-            return "holds"
-        return "not yet reached" if self[:3] in NOT_YET_REACHED else "**broken**"
 
 
 def score_whole(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
@@ -285,15 +275,14 @@ def main(argv: Sequence[str] | None = None) -> int:
             outputs = arguments.outputs or Path(temporary)
             for check in run_checks(arguments.data, arguments.qualities, sets, arguments.against, outputs):
                 checks.append(check)
-                cells = *check[:3], f"{check.value:.2f}", f"{check.floor:g}", check.verdict
+                verdict = "**broken**" if check.is_broken else "holds"
+                cells = *check[:3], f"{check.value:.2f}", f"{check.floor:g}", verdict
                 print(f"| {' | '.join(cells)} |", flush=True)
     except InputError as error:
         print(error, file=sys.stderr)
         return 2
-    unreached = sum(check.verdict == "not yet reached" for check in checks)
-    broken = sum(check.is_broken for check in checks) - unreached
-    summary = f"\nBroken: {broken} of {len(checks)}. Not yet reached: {unreached}."
-    print(summary, *([] if "time" in sets else ["Processor time was not checked."]))
+    broken = sum(check.is_broken for check in checks)
+    print(f"\nBroken: {broken} of {len(checks)}.", *([] if "time" in sets else ["Processor time was not checked."]))
     return 1 if broken else 0
 
 

@@ -204,17 +204,12 @@ def test_fringe_is_soft_alpha_away_from_the_lower_outline(tmp_path, rows, width,
     assert fringe == pytest.approx(100 * expected / 198)  # the lower half has 198 pixels of outline
 
 
-@pytest.mark.parametrize(
-    ("unreached", "verdict", "code"),
-    [({("default", "fresh", "fringe")}, "not yet reached", 0), (set(), "**broken**", 1)],
-)
-def test_an_unreached_floor_is_only_shown(tmp_path, monkeypatch, capsys, unreached, verdict, code) -> None:
-    monkeypatch.setattr(floors, "NOT_YET_REACHED", unreached)
+def test_fringe_breaks_its_floor(tmp_path, capsys) -> None:
     shutil.copy(write_video(tmp_path / "fresh"), tmp_path / "fresh" / "talk-box.mp4")
     write_mattes(tmp_path / "default" / "fresh" / "talk-box", [box(40) | (box(140, 12) & 100)] * FRAMES)
-    assert floors.main([str(tmp_path), "--sets", "fresh", "--outputs", str(tmp_path)]) == code
+    assert floors.main([str(tmp_path), "--sets", "fresh", "--outputs", str(tmp_path)]) == 1
     floor = floors.FLOORS["default"]["fresh"]["fringe"]
-    assert f"| default | fresh | fringe | 252.53 | {floor:g} | {verdict} |" in capsys.readouterr().out
+    assert f"| default | fresh | fringe | 252.53 | {floor:g} | **broken** |" in capsys.readouterr().out
 
 
 def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, monkeypatch, capsys) -> None:
