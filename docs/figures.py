@@ -245,7 +245,6 @@ def draw_failures(model: str) -> None:
     videos = {
         "behind bars": frames_of(replace(scene, layers=[*scene.layers, fence]), range(10, 22)),
         "a balloon on a rope": [_add_balloon(image, mask) for image, mask, *_ in renderings],
-        "a small video on a slide": [_put_on_slide(image) for image, *_ in renderings],
     }
     results = [list(Segmenter(model)(frames))[6] for frames in videos.values()]
     cutouts = [np.where(result.mask()[..., None], result.image, np.uint8([0, 177, 64])) for result in results]
@@ -257,16 +256,6 @@ def _add_balloon(image: _Image, mask: NDArray[Any]) -> _Image:
     x, y, size = int(columns.mean()), int(rows.min()), len(image) // 16
     image = cv2.line(image.copy(), (x, y + size // 2), (x - 4 * size, 2 * size), (40, 40, 40), 1, cv2.LINE_AA)
     return cv2.circle(image, (x - 4 * size, 2 * size), size // 2, (220, 40, 40), -1, cv2.LINE_AA)
-
-
-def _put_on_slide(image: _Image) -> _Image:
-    height, width = image.shape[:2]
-    slide = np.linspace((250, 250, 255), (150, 180, 230), height).astype(np.uint8)[:, None].repeat(width, 1)
-    for number, line in enumerate(("Quarterly results", "More cars sold", "Fewer repairs", "Longer trips"), 2):
-        origin = width // 6, number * height // 8
-        cv2.putText(slide, line, origin, cv2.FONT_HERSHEY_DUPLEX, height / 300, (20, 20, 60), 2, cv2.LINE_AA)
-    slide[-(height // 4) :, -(width // 4) :] = _resized(image, (width // 4, height // 4))
-    return slide
 
 
 def draw_flow_images() -> None:
