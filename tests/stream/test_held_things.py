@@ -68,6 +68,15 @@ def test_a_dispute_has_the_whole_rod_although_its_vote_is_faint_in_places():
     assert not Dispute({0: vote}, {0: player}, {0: player}, is_missing=True).regions
 
 
+def test_a_dispute_has_the_whole_gap_although_its_vote_is_sure_of_only_a_part():
+    frame, gap = np.zeros((2, 200, 300), bool)
+    frame[20:180, 20:280] = gap[55:145, 75:205] = True
+    vote = np.float32(frame & ~gap) + np.float32(0.2) * gap
+    assert not Dispute({0: vote}, {0: frame}, {0: frame}, is_missing=False).regions
+    vote[70:100, 90:120] = 0
+    assert iou(Dispute({0: vote}, {0: frame}, {0: frame}, is_missing=False).regions[0][0], gap) > 0.95
+
+
 def test_a_thing_is_outlined_in_the_vote_that_is_surest_of_it():
     player, racket = np.zeros((2, 200, 300), bool)
     player[50:150, 20:80] = racket[90:120, 80:120] = True

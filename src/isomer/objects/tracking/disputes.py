@@ -26,7 +26,9 @@ from isomer.objects.tracking.outline import close_doubtful_holes
 # Probability from which on a vote clearly shows a pixel, and up to which it clearly does not. A hole in an object is
 # worse than a piece of a chair, and so is harder to ask for.
 _SHOWN, _DENIED = 0.7, 0.02
-_LINKED = 0.35  # probability from which on a pixel joins clear ones; a vote is never sure all along a thin rod
+# Probability that bounds a disputed region around its clear pixels. A vote is never sure all along a thin rod, nor of
+# the whole of a gap, and SAM 2 soon fills a gap again that is only half open.
+_LINKED = 0.35
 # Number and fraction of the votes that have to ask. A thing is often hidden or blurred.
 _MIN_MISSING, _MIN_EXCESS = (2, 0.4), (3, 0.75)
 _MIN_SETTLED = 2  # number of votes whose dispute a new outline has to settle
@@ -142,11 +144,9 @@ class Dispute:
         if coverage(vote > _SHOWN, mask) < TRACKING.min_support:  # it doubts the whole object, not a part
             return
         if self.is_missing:
-            disputed, agreed = touched_regions(vote > _LINKED, mask) & ~drawn, drawn
-            is_clear = vote > _SHOWN
+            disputed, is_clear, agreed = touched_regions(vote > _LINKED, mask) & ~drawn, vote > _SHOWN, drawn
         else:
-            disputed, agreed = mask & (vote < _DENIED), vote > 0.5
-            is_clear = disputed
+            disputed, is_clear, agreed = mask & (vote < _LINKED), vote < _DENIED, vote > 0.5
         seam = _measure_seam(mask)
         _, cores = cv2.connectedComponents((disputed & (distance_to(agreed) > seam)).view(np.uint8))
         areas = np.bincount(cores[is_clear & (cores > 0)])
