@@ -70,17 +70,6 @@ def test_the_halves_of_an_interval_use_its_flow_again(color_sam):
         np.testing.assert_array_equal(frames.copy(0, 6).link(3, 6).flow, expected)
 
 
-def test_a_lost_object_that_is_found_in_the_whole_frame_gets_a_close_up(color_sam):
-    box = MovingBox(RED, (23, 19), lambda n: [(40, 60), None, (251, 141)][n])
-    tracker, tracks, truths = track(color_sam, [box], 3)
-    tracker.advance(tracks, 0, 1)
-    with patch.object(color_sam, "encode", wraps=color_sam.encode) as encode:
-        tracker.advance(tracks, 1, 2)
-    whole, closer = (call.args[0].size for call in encode.call_args_list)
-    assert closer < whole / 10
-    assert iou(tracks[0].logits[2] > 0, truths[2] == 1) > 0.93
-
-
 def test_a_lost_object_keeps_its_last_sighting_however_long_it_is_away(color_sam):
     box = MovingBox(RED, (70, 80), lambda n: (40 + 9 * n, 60) if n < 3 else None)
     tracker, (item,), _ = track(color_sam, [box], 7)

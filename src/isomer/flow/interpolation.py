@@ -87,15 +87,13 @@ class Interpolator:
         blended += before
         return blended
 
-    def draw_object(
-        self, before: Probability, after: Probability, carried: tuple[Probability, Probability] | None = None
-    ) -> Probability:
-        """Return the map of an object without its ghosts, given its maps in the key frames and perhaps their `carry`.
+    def draw_object(self, before: Probability, after: Probability) -> Probability:
+        """Return the map of an object without its ghosts, given its maps in the key frames.
 
         The flow of a fast background leads into the object that hides it in a key frame, which smears the object over
         it. So off the object's way from one key frame to the other, both have to show it.
         """
-        carried = carried or self.carry(before, after)
+        carried = self.carry(before, after)
         masks = _shrink(before[self.window]), _shrink(after[self.window])
         way = cv2.dilate(masks[0] | masks[1] | _move_to_middle(masks, self.between.position), _NEIGHBORS)
         is_near = cv2.resize(way, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST)

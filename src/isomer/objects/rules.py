@@ -81,8 +81,6 @@ class TrackingRules:
     # frames of a shot after which a small close-up stands in for every second calm key frame; in a shorter shot
     # its networks would take longer to load than it saves
     check_start: int = 480
-    # gap from which on filling takes a small close-up
-    small_gap: float = 1.0
 
 
 TRACKING = TrackingRules()

@@ -9,15 +9,12 @@ from isomer.flow.correspondence import IntermediateFrame
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.interpolation import Interpolator
 from isomer.flow.warp import locate_sources, look_up, resize_map
-from isomer.masks import Probability, find_outline, label_regions, remove_regions
+from isomer.masks import Probability, find_outline
 from isomer.objects.tracking.filling import Detail, PreviousFrame
 from isomer.stream.detail import MAX_OUTLINE_DOUBT, DetailRefiner, KnownMap
 from isomer.system.timing import timed
 
-_DISAGREEMENT_WEIGHT = 3  # by which the weight of detail grows where the maps of both sides disagree
 _INERTIA = np.float32(0.6)  # weight of the frame before in the detail, where the picture is the same
-_NEAR = np.ones((7, 7), np.uint8)  # the pixels around a disagreement of two maps that get detail too
-_SPECK, _SPECK_SHARE = 24, 0.01  # area of a speck, at most: in pixels, and as a fraction of that of all objects
 
 
 class TrackedDetail(Detail):
@@ -49,22 +46,18 @@ class TrackedDetail(Detail):
     def draw_between(
         self, interpolator: Interpolator, before: Probability, after: Probability, previous: PreviousFrame
     ) -> Probability:
-        """Return the map of a frame between two with maps, with detail where the flow fails or both disagree."""
-        carried = interpolator.carry(before, after)
-        rough = interpolator.draw_object(before, after, carried)
+        """Return the map of a frame between two with maps, with detail where the flow fails."""
+        rough = interpolator.draw_object(before, after)
         doubt = 1 - interpolator.crop(interpolator.between.measure_reliability())
         if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= MAX_OUTLINE_DOUBT:
             return interpolator.paste(rough)
-        rough = _remove_specks(rough)
-        disagreement = cv2.blur(cv2.dilate(cv2.absdiff(*carried), _NEAR), _NEAR.shape)
-        weight = doubt * (1 + _DISAGREEMENT_WEIGHT * disagreement)
         link = previous.estimate_link()
         detailed = self._refine(interpolator.between, interpolator.paste(rough), before, after, (previous.drawn, link))
         # Where the picture is that of the frame before, a new opinion would be flicker.
         last = look_up(previous.drawn, locate_sources(link.flow, before.shape, interpolator.window))
         inertia = _INERTIA * cv2.blur(interpolator.crop(link.confidence), (5, 5))
         steady = cv2.blendLinear(last, detailed[interpolator.window], inertia, 1 - inertia)
-        return interpolator.paste(rough + np.minimum(weight, 1) * (steady - rough))
+        return interpolator.paste(rough + doubt * (steady - rough))
 
     @timed("detail")
     def _refine(
@@ -73,10 +66,3 @@ class TrackedDetail(Detail):
         frame, _, *links = between
         known = [*zip((before, after), links, strict=True), *more]
         return resize_map(self._refiner(frame.decoded, rough, links, known), *rough.shape)
-
-
-def _remove_specks(probability: Probability) -> Probability:
-    """Return a map without the dots that a failing flow scatters around an object."""
-    _, labels = label_regions(probability)
-    areas = np.bincount(labels[labels > 0], minlength=1)
-    return remove_regions(probability, (areas > 0) & (areas < min(_SPECK, _SPECK_SHARE * areas.sum())))

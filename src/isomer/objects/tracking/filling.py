@@ -22,11 +22,9 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, to_probability
 from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.networks.sam2 import SMALL_SIDE, Memory, Sam2
-from isomer.objects.geometry import coverage
-from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp, Sought, place_tight_window
 from isomer.objects.tracking.gaps import divide, measure_gap
-from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
+from isomer.objects.tracking.track import Track, unite
 from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
 
@@ -142,7 +140,7 @@ class Filler:
         stops = {first.position: first, last.position: last}
 
         def measure(start: int, end: int) -> float:
-            return measure_gap(frames, start, end, stops[start].united, stops[end].united) / TRACKING.small_gap
+            return measure_gap(frames, start, end, stops[start].united, stops[end].united)
 
         def add_stop(start: int, middle: int, end: int) -> None:
             stops[middle] = self._draw_small(frames, middle, (stops[start], stops[end]), (first, last))
@@ -206,10 +204,9 @@ class Filler:
         flow_weight = _FLOW_WEIGHT * resize_map(interpolator.between.measure_reliability(), *shape)
         logits = {}
         for track, pair in carried.items():
-            is_in_both = track in before.logits and track in after.logits
-            if track in found and (is_in_both or _is_on_its_way(track, found[track] > 0, expected[track], near)):
+            if track in found:
                 logits[track] = found[track] + flow_weight * interpolator.blend(*pair)
-            elif is_in_both:  # it may be too small for this close-up
+            elif track in before.logits and track in after.logits:  # it may be too small for this close-up
                 logits[track] = interpolator.blend(*pair)
         finished = FinishedFrame(position, {t: values for t, values in logits.items() if values.max() > 0}, shape)
         if finished.logits:
@@ -244,9 +241,3 @@ def find_small(
 
 def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
     return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, SMALL_SIDE)
-
-
-def _is_on_its_way(track: Track, mask: Mask, expected: Mask, near: tuple[FinishedFrame, FinishedFrame]) -> bool:
-    """Whether an object that comes or goes is where it should be: SAM 2 may have found something that is like it."""
-    known = [side.logits[track] > 0 for side in near if track in side.logits]
-    return coverage(np.any([expected, *known], 0), mask) > MIN_OVERLAP

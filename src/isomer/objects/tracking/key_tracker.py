@@ -17,21 +17,21 @@ from isomer.masks import Logits, Mask, Probability, find_outline
 from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Proposal, Sam2
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
-from isomer.objects.tracking.close_up import WHOLE_FRAME, CloseUp, Sought, place_window
+from isomer.objects.tracking.close_up import CloseUp, Sought, place_window
 from isomer.objects.tracking.filling import FinishedFrame, find_small
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.snapshots import Snapshot, is_scenery
-from isomer.objects.tracking.track import MIN_OVERLAP, Track, unite
+from isomer.objects.tracking.track import Track, unite
 from isomer.objects.tracking.votes import heed_vote
 from isomer.system.prefetch import check_stop
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 3 MB each at the usual size
 _LAST_LOGITS = -2, 4  # limits of the last logits in the next ones; SAM 2 loses parts more often than it invents them
 _MAX_EXCESS = 1.5  # area of a known close-up, as a multiple of that of a new one, up to which it serves again
-_MIN_GAIN = 2  # times by which a close-up of a find has to be smaller than the frame to be worth a second look
 _MIN_CONTRAST, _ACROSS = 3, np.ones((5, 5), np.uint8)  # levels by which the sides of a visible outline differ
 _MIN_SHOWN = 0.15  # fraction of an object's outline that is visible; the letters of a title may cross a little of it
+_MIN_OVERLAP = 0.05  # fraction of a mask that has to be where it is expected; with less the object has jumped
 _MIN_FINER = 320  # frames of fewer pixels squared get no finer close-ups
 
 
@@ -138,20 +138,11 @@ class KeyFrameTracker:
         area = np.any([*expected, self.unite(tracks, source) > 0.5, nothing if around is None else around], 0)
         close_up = (self.find_close_up if is_known else self.close_up)(target, area)
         proposals = close_up.find_all(sought)
-        is_sought = not area.any() or close_up.window != WHOLE_FRAME  # if it ends in the whole frame
         for is_last_try in False, True:  # first a wider close-up, then the whole frame
             found = _unite_proposals(proposals, nothing)
             if not found.any() or close_up.cuts_off(found):
                 wider = self.close_up(target, area | found if found.any() and not is_last_try else nothing)
                 close_up, proposals = wider, proposals if wider is close_up else wider.find_all(sought)
-        found = _unite_proposals(proposals, nothing)
-        if close_up.window == WHOLE_FRAME and is_sought and _MIN_GAIN * _measure_area(place_window(found)) <= 1:
-            # It was sought in the whole frame, where its mask is coarse and its memories have another scale.
-            closer = self.close_up(target, found)
-            again = closer.find_all(sought)
-            is_complete = all(new or not old for new, old in zip(again, proposals, strict=True))
-            if is_complete and not closer.cuts_off(_unite_proposals(again, nothing)):
-                close_up, proposals = closer, again
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
             if proposal and self._is_shown(proposal.logits, target, gray) and self._is_itself(track, proposal, target):
@@ -196,7 +187,7 @@ class KeyFrameTracker:
             return False
         last = track.logits[source]
         expected = np.maximum(last, carry_map(last, self.frames.link(target, source).flow)) > 0
-        return coverage(expected, track.logits[target] > 0) > MIN_OVERLAP
+        return coverage(expected, track.logits[target] > 0) > _MIN_OVERLAP
 
     def unite(self, tracks: Sequence[Track], position: int) -> Probability:
         """Return the map of some objects in a key frame."""
@@ -233,7 +224,6 @@ class KeyFrameTracker:
         def add(start: int, middle: int, end: int) -> None:
             ahead = carry_map(self.unite(tracks, end), self.frames.link(middle, end).flow) > 0.5
             self.advance(tracks, start, middle, ahead, beyond=end)
-            self._remove_strays(tracks, start, middle, end)
 
         return divide(source, target, lambda *ends: self.measure_gap(tracks, *ends) / self._max_gap, add, may_run)
 
@@ -256,15 +246,6 @@ class KeyFrameTracker:
         """Whether a find may be the object, as far as its snapshots tell."""
         known = track.snapshots
         return not (known and is_scenery(Snapshot.read(self.frames, position, proposal.logits > 0), known))
-
-    def _remove_strays(self, tracks: Sequence[Track], start: int, middle: int, end: int) -> None:
-        """Remove entering or leaving objects that are off their way in the middle frame: these are look-alikes."""
-        if any(is_blank(self.frames.frame(position).decoded) for position in (start, end)):
-            return  # nothing is visible there, so nobody has left
-        for track in tracks:
-            ends = track.logits.keys() & {start, end}
-            if len(ends) < 2 and not any(self.continues(track, known, middle) for known in ends):
-                track.remove(middle)
 
 
 def _stands_out(logits: Logits, plane: NDArray[np.uint8]) -> bool:

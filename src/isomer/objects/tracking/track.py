@@ -11,9 +11,6 @@ from isomer.masks import Logits, Mask, Probability, to_probability
 from isomer.networks.sam2 import Memory
 from isomer.objects.tracking.snapshots import Snapshot
 
-MIN_OVERLAP = 0.05
-"""Fraction of a mask that has to be where it is expected; with less the object has jumped."""
-
 
 @dataclass(eq=False)
 class Track:
