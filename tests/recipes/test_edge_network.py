@@ -99,3 +99,13 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
         )
     assert after < 0.97 * before
     assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 18)
+
+
+def test_another_seed_gives_other_scenes(scene, tmp_path, monkeypatch):
+    monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 1)
+    image, mask = scene.render(0)
+    maker = SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_stream)
+    for name, seed in (("first", 0), ("same", 0), ("other", 1)):
+        ScenePool(maker, tmp_path / name, seed=seed).draw_batch(1)
+    first, same, other = ((tmp_path / name / "00000.npy").read_bytes() for name in ("first", "same", "other"))
+    assert first == same != other

@@ -60,9 +60,9 @@ _SAVE_EVERY = 500  # steps
 class ScenePool:
     """The scenes of a training, which are drawn once and stored in a folder."""
 
-    def __init__(self, maker: SceneMaker, folder: Path, errors: MapErrors = STREAM_ERRORS) -> None:
+    def __init__(self, maker: SceneMaker, folder: Path, errors: MapErrors = STREAM_ERRORS, seed: int = 0) -> None:
         folder.mkdir(exist_ok=True)
-        self._maker, self._folder, self._errors, self._count = maker, folder, errors, 0
+        self._maker, self._folder, self._errors, self._seed, self._count = maker, folder, errors, seed, 0
         self._scenes: list[tuple[Image, Image]] = []
 
     def draw_batch(self, step: int) -> list[Tensor]:
@@ -71,12 +71,12 @@ class ScenePool:
             path = self._folder / f"{self._count:05d}.npy"
             if not path.exists():
                 with atomic_path(path) as temporary:
-                    np.save(temporary, self._maker(np.random.default_rng([0, self._count])))
+                    np.save(temporary, self._maker(np.random.default_rng([0, self._count, self._seed])))
             scene = np.load(path)
             outline = find_outline(scene)
             self._scenes += [(scene, outline)] * min(-(-len(outline) // _POINTS), 3) * (1 + has_strands(scene))
             self._count += 1
-        rng = np.random.default_rng([1, step])
+        rng = np.random.default_rng([1, step, self._seed])
         chosen = (len(self._scenes) * rng.random(_BATCH) ** 0.6).astype(int)  # the older ones have had their turns
         samples = [
             draw_sample(rng, scene, outline, self._errors) for scene, outline in (self._scenes[n] for n in chosen)
@@ -200,6 +200,7 @@ def main() -> None:
         "--tracker", action="store_true", help="train for the maps of the tracker, not of the main network"
     )
     parser.add_argument("--rate", type=float, default=_RATE, help="learning rate")
+    parser.add_argument("--seed", type=int, default=0, help="give another with --init, or the old scenes come again")
     arguments = parser.parse_args()
     objects = list(read_photographs(list_images(parser, arguments)))
     textures = [texture for path in arguments.textures for texture in _read_textures(path)]
@@ -210,7 +211,8 @@ def main() -> None:
     if arguments.init:
         network.load_state_dict(load_file(arguments.init), strict=False)  # new layers change nothing at first
     map_scene, errors = (map_by_tracker, TRACKER_ERRORS) if arguments.tracker else (map_by_stream, STREAM_ERRORS)
-    pool = ScenePool(SceneMaker(objects, textures, map_scene), arguments.weights.with_suffix(".scenes"), errors)
+    maker = SceneMaker(objects, textures, map_scene)
+    pool = ScenePool(maker, arguments.weights.with_suffix(".scenes"), errors, arguments.seed)
     trained = train(network, pool, arguments.steps, arguments.weights, arguments.rate)
     export_edges(trained, arguments.weights.with_suffix(".onnx"))
 
