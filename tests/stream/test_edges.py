@@ -15,7 +15,7 @@ from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import RGBImage
 from isomer.networks.edges import TILE
 from isomer.recipes.edges import train
-from isomer.stream.edge_memory import CarriedTiles
+from isomer.stream.edge_memory import CarriedTiles, EdgeMemory
 from isomer.stream.edge_pixels import Grid, enlarge
 from isomer.stream.edge_refiner import EdgeRefiner, _place_tiles
 
@@ -314,6 +314,21 @@ def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expe
     slowed = CarriedTiles(old, np.full_like(old, trust)).slow_patches(np.array([0]), new)
     assert slowed[0, 20, 20] == pytest.approx(expected, abs=0.01)
     np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])
+
+
+@pytest.mark.parametrize(("width", "left"), [(4, 204), (20, 0)], ids=["strand", "patch"])
+def test_alpha_beyond_the_map_fades_within_four_frames_unless_it_is_thin(width: int, left: int) -> None:
+    inputs = np.random.default_rng(0).integers(0, 256, (TILE, TILE, 4), np.uint8)
+    inputs[..., 3] = 0
+    alpha, memory = np.zeros((TILE, TILE), np.uint8), EdgeMemory()
+    alpha[10:50, 30 : 30 + width] = 204
+    peaks = []
+    for _ in range(4):  # as with a network that repeats the last alpha
+        memory.keep(inputs, alpha / np.float32(255))
+        [alpha] = memory.carry(inputs, [np.s_[0:TILE, 0:TILE]]).alpha
+        peaks.append(alpha.max())
+    assert peaks[0] > 127
+    assert peaks[-1] == left
 
 
 @pytest.mark.parametrize(("is_loose", "hair"), [(True, 255), (True, 0), (False, 255)])

@@ -26,6 +26,7 @@ _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
 _AROUND_PATCH = np.ones((9, 9), np.uint8)
 _PATCH_INERTIA = 0.6  # weight of the last alpha in such a patch, where the picture is the same
+_TRAIL_FADE = 64  # levels per frame; a trail that goes at once is seen as a pop
 _RGB_TO_ALPHA = np.array([*LUMA, 0], np.float32) * np.float32(SLOPE_UNIT / 255)  # per level, where the slope is 1
 
 
@@ -97,10 +98,21 @@ class EdgeMemory:
         sources = np.concatenate([pixels[window] + flow[locate_window(window, box)] for window in windows])
         tiles = np.concatenate([inputs[window] for window in windows])
         old_gray, old_map, alpha = (np.asarray(p, np.uint8) for p in cv2.split(look_up(self._last, sources)))
+        values = np.asarray(cv2.extractChannel(tiles, 3), np.uint8)
         # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
-        is_same = cv2.dilate(cv2.absdiff(cv2.extractChannel(tiles, 3), old_map), _AROUND) <= 128
+        is_same = cv2.dilate(cv2.absdiff(values, old_map), _AROUND) <= 128
         trust = compute_trust(_to_gray(tiles), old_gray) * is_same
-        return CarriedTiles(alpha.reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+        return CarriedTiles(_fade_trails(alpha, values).reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+
+
+def _fade_trails(alpha: Image, values: Image) -> Image:
+    """Return the last alpha, lowered where a whole patch of it is above the map. Strands of hair are thinner.
+
+    The network would pass such a patch on from frame to frame, as a trail behind the object.
+    """
+    excess = cv2.subtract(alpha, values)
+    trails = np.minimum(cv2.dilate(cv2.erode(excess, _PATCH), _AROUND_PATCH), excess)
+    return np.asarray(alpha - np.minimum(trails, _TRAIL_FADE), np.uint8)
 
 
 def _find_patches(old: Image, new: Image) -> Image:
