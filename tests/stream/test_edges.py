@@ -316,11 +316,11 @@ def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expe
     np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])
 
 
-@pytest.mark.parametrize(("width", "left"), [(4, 204), (20, 0)], ids=["strand", "patch"])
-def test_alpha_beyond_the_map_fades_within_four_frames_unless_it_is_thin(width: int, left: int) -> None:
+@pytest.mark.parametrize(("width", "is_tracked", "left"), [(20, True, 0), (4, True, 204), (20, False, 204)])
+def test_only_a_thick_patch_beyond_the_tracker_s_map_fades(width: int, is_tracked: bool, left: int) -> None:
     inputs = np.random.default_rng(0).integers(0, 256, (TILE, TILE, 4), np.uint8)
     inputs[..., 3] = 0
-    alpha, memory = np.zeros((TILE, TILE), np.uint8), EdgeMemory()
+    alpha, memory = np.zeros((TILE, TILE), np.uint8), EdgeMemory(is_tracked)
     alpha[10:50, 30 : 30 + width] = 204
     peaks = []
     for _ in range(4):  # as with a network that repeats the last alpha

@@ -212,7 +212,7 @@ def _add_edges(
     start = 0 if positions is None else positions.start
     first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
     stored = StoredEdges(results, options, maps)
-    refine_edges = stored.wrap(refiner.start_video(), first)
+    refine_edges = stored.wrap(refiner.start_video(results.is_tracked), first)
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:
         frame, values = frame.replace(picture=results.pictures[position]), maps[position]

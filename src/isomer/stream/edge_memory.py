@@ -71,11 +71,16 @@ class CarriedTiles(NamedTuple):
 class EdgeMemory:
     """The results of the frame before.
 
+    Args:
+        is_tracked: Whether the maps are the tracker's. Only then do trails fade: the main network's maps are unsure
+            inside objects too, and these would turn hazy.
+
     Attributes:
         tiles: Its tiles, by whether they are those of the finer grid.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, is_tracked: bool = True) -> None:
+        self._is_tracked = is_tracked
         self.tiles: dict[bool, list[Tile]] = {False: [], True: []}
         self._last: Image | None = None  # gray, the map and alpha: three planes are warped as fast as one
 
@@ -102,7 +107,8 @@ class EdgeMemory:
         # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
         is_same = cv2.dilate(cv2.absdiff(values, old_map), _AROUND) <= 128
         trust = compute_trust(_to_gray(tiles), old_gray) * is_same
-        return CarriedTiles(_fade_trails(alpha, values).reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+        alpha = _fade_trails(alpha, values) if self._is_tracked else alpha
+        return CarriedTiles(alpha.reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
 
 
 def _fade_trails(alpha: Image, values: Image) -> Image:

@@ -81,9 +81,9 @@ class EdgeRefiner:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
         return self._refine(frame, values, hair, EdgeMemory())
 
-    def start_video(self) -> RefineEdges:
+    def start_video(self, is_tracked: bool = True) -> RefineEdges:
         """Return a refiner for the frames of one video, in order; each knows the one before, except at an anchor."""
-        positions, memory = count(), EdgeMemory()
+        positions, memory = count(), EdgeMemory(is_tracked)
         picture: Window | None = None
 
         def refine(frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:

@@ -118,7 +118,7 @@ class Stream:
         `wrap` may put stored edges in place of computed ones.
         """
         is_tracked, ahead = self.tracks and not is_live, 0 if is_live else min(self._options.ahead, 1)
-        refine_edges = wrap(self._networks.edges.start_video())
+        refine_edges = wrap(self._networks.edges.start_video(is_tracked))
 
         def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
             frame = refine_edges(maps.frame, maps.values, maps.hair)
