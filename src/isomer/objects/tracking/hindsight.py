@@ -39,6 +39,6 @@ class Hindsight:
             flow, confidence, _ = self._frames.link(position, later)
             weight = self._weight * resize_map(confidence, *own.shape)
             joint = logits[position] + weight * carry_map(joint, flow).clip(-_LIMIT, _LIMIT)
-        # Where all agree, their sum would make hair hard.
-        revised = np.asarray(np.where(own * joint > 0, own, joint / 2), np.float32)
-        return np.maximum(own, revised) if self._only_adds else revised
+        # The surer of both counts. If logits of the right sign just stayed, the old outline would show as a thin line.
+        revised = np.where(joint > 0, np.maximum(own, joint / 2), np.minimum(own, joint / 2))
+        return np.asarray(np.maximum(own, revised) if self._only_adds else revised, np.float32)
