@@ -100,6 +100,14 @@ def test_the_tracker_s_outline_is_softer_where_the_network_is_told_of_hair() -> 
     assert soft[255] > 1.15 * soft[0]
 
 
+def test_smooth_hair_gets_no_haze_before_a_grainy_background_of_its_color() -> None:
+    truth = cv2.circle(np.zeros((240, 320), np.uint8), (160, 120), 50, 255, -1, cv2.LINE_AA)
+    grain = cv2.resize(np.random.default_rng(0).uniform(0.8, 1.2, (120, 160)), (320, 240))
+    image = np.uint8(((70, 40, 25) - truth[..., None] / 255 * (20, 10, 3)) * grain[..., None])
+    refined = EdgeRefiner("refined")(Frame(0, image, 0, ""), cv2.blur(truth, (9, 9)), np.uint8([[220]]))
+    assert np.count_nonzero(refined.alpha_values()[cv2.dilate(truth, np.ones((7, 7))) == 0] > 12) < 15
+
+
 def test_a_drawn_rope_stays_and_leaves_the_outline_beside_it_to_the_network() -> None:
     image, disc = draw_disc(200, 320)
     values, rope = coarsen(np.roll(disc, 3, axis=1)), np.zeros(disc.shape, np.uint8)
@@ -141,14 +149,15 @@ def test_a_rope_that_the_map_has_too_wide_is_kept_and_drawn_thin() -> None:
     assert mask[beside].sum() < 0.5 * (values > 127)[:, 240:][beside].sum()
 
 
-def test_the_background_shows_through_the_gaps_of_hair() -> None:
+@pytest.mark.parametrize(("edges", "max_error"), [("refined", 0.8), ("matte", 0.65)])
+def test_the_background_shows_through_the_gaps_of_hair(edges: str, max_error: float) -> None:
     image, disc = draw_disc(200, 320)
     is_rim = cv2.distanceTransform((disc > 0).view(np.uint8), cv2.DIST_L2, 3) < 12
     grain = cv2.GaussianBlur(np.random.default_rng(0).normal(size=disc.shape), (0, 0), 1.5)
     truth = disc * np.where(is_rim, np.clip(0.7 + 5 * grain, 0, 1), 1)
     image = np.rint(truth[..., None] * (30, 22, 20) + (1 - truth[..., None]) * (120, 170, 220)).astype(np.uint8)
-    alpha = EdgeRefiner("refined")(Frame(0, image, 0, ""), coarsen(disc), np.uint8([[255]])).alpha_values() / 255
-    assert np.abs(alpha - truth)[is_rim].sum() < 0.65 * np.abs(disc - truth).sum()
+    alpha = EdgeRefiner(edges)(Frame(0, image, 0, ""), coarsen(disc), np.uint8([[255]])).alpha_values() / 255
+    assert np.abs(alpha - truth)[is_rim].sum() < max_error * np.abs(disc - truth).sum()
 
 
 def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:

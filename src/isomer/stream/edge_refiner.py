@@ -41,12 +41,13 @@ _BATCH_SIZES = (8, 2)
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _MIN_FINE_WEIGHT = 0.25  # the same on the finer grid, which fades into the first one in the margin of its tiles
 _MIN_HAIR = 128  # value of the map of hair from which on an outline gets the finer grid
-_LOOSE, _MIN_LOOSE = np.ones((25, 25), np.uint8), 0.33  # cells around loose hair, and their soft fraction
+_LOOSE, _MIN_LOOSE = np.ones((25, 25), np.uint8), 0.25  # cells around loose hair, and their soft fraction
 _PART_STEP = 32  # the part of a frame that has this grid moves by so many cells, so that its tiles can rest
 _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
-_HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands; with more, short fur gets a haze
+_HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands
+_SMOOTH_HAIR = 0.56  # of that map on the first grid; all of it would put a haze around smooth hair and short fur
 
 RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
 """Takes the next frame of a video, its map and its map of hair."""
@@ -132,10 +133,11 @@ class EdgeRefiner:
             finer, min_hair = (cell + 1) // 2, 0
         else:  # cells of one pixel would show the noise of compression in fur
             finer, min_hair = cell if hair is None else max(_choose_cell(image, _HAIR_GRID), 2), _MIN_HAIR
+        share = 1 if is_matte or hair is None else _SMOOTH_HAIR
         hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
         size = image.size[0] // cell, image.size[1] // cell
         hair = np.asarray(cv2.resize(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), size), np.uint8)
-        grid = self._run(image, values, hair, cell, memory)
+        grid = self._run(image, values, np.asarray(cv2.convertScaleAbs(hair, alpha=share), np.uint8), cell, memory)
         alpha = enlarge(grid, image)
         if finer < cell and not is_matte:
             hair = hair * _find_loose(grid.alpha)
