@@ -47,7 +47,7 @@ _MIN_DRAWN = 0.03  # fraction of the outline; fewer hard pixels are chance
 _NEIGHBORS = np.ones((3, 3), np.uint8)
 _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and hides no edge beside it
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands
-_SMOOTH_HAIR = 0.56  # of that map on the first grid; all of it would put a haze around smooth hair and short fur
+_SMOOTH_HAIR = 0.56  # fraction of that map for the first grid; with all of it, smooth hair and short fur get a haze
 
 RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
 """Takes the next frame of a video, its map and its map of hair."""
