@@ -148,6 +148,7 @@ def find_readme_commands() -> list[str]:
     return re.findall(r"`(isomer [^`]+)`", table)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("command", find_readme_commands())
 @pytest.mark.usefixtures("color_sam")
 def test_commands_in_the_readme_table_work(

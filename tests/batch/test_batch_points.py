@@ -24,6 +24,7 @@ def truth(tmp_path: Path) -> list[np.ndarray]:
     return [labels for _, labels in rendered]
 
 
+@pytest.mark.heavy
 def test_a_point_in_pixels_selects_its_object(truth: list[np.ndarray], tmp_path: Path) -> None:
     y, x = (int(np.mean(values)) for values in np.nonzero(truth[2] == 2))
     options = BatchOptions(formats=("masks",), keep=(f"{x},{y}@2",), size=256, detail=0, edges="map")

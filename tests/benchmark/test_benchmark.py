@@ -174,6 +174,7 @@ def test_the_requested_format_is_measured(weights: Path, clip: Path, monkeypatch
     assert min(*result.stages["overlay and encode"], *result.path) > 86_400
 
 
+@pytest.mark.heavy
 def test_chart_is_written(tmp_path: Path) -> None:
     pytest.importorskip("matplotlib")
     from isomer.benchmark.plot import plot_stages

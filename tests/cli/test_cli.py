@@ -225,6 +225,7 @@ def test_segment_writes_several_outputs_into_a_folder(run: Run, folder: Path, tm
     assert (tmp_path / "clip_cutout.webm").stat().st_size > 0
 
 
+@pytest.mark.heavy
 def test_outputs_of_an_anamorphic_video_keep_its_aspect_ratio(run: Run, folder: Path, tmp_path: Path) -> None:
     write_clip(tmp_path / "dv.mp4", frames=3, size=(180, 144), aspect="64/45")
     formats = ["overlay", "mask", "prores", "cutout"]
@@ -313,6 +314,7 @@ def test_bad_input_gets_one_line_and_exit_code_2_and_writes_nothing(run: Run, fo
     assert sorted(folder.rglob("*")) == before
 
 
+@pytest.mark.heavy
 def test_a_truncated_video_is_processed_as_far_as_it_goes(run: Run, folder: Path, tmp_path: Path) -> None:
     full_video = tmp_path / "long.mkv"
     write_clip(full_video, frames=60)

@@ -61,6 +61,7 @@ def list_times(path: Path) -> list[float]:
     return [round(frame.time, 2) for frame in open_frames(path)]
 
 
+@pytest.mark.heavy
 def test_the_pipeline_of_the_manual_keeps_times_audio_and_alpha(car_clip: Path, clip: Path) -> None:
     isomer = shlex.join([sys.executable, "-m", "isomer", "-", "--size", "192"])
     command = (
@@ -200,6 +201,7 @@ def test_a_short_broadcast_keeps_its_audio(clip: Path, seconds: float, pool: Thr
         assert sum(frame.samples / frame.sample_rate for frame in container.decode(audio=0)) >= seconds - 0.01
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("options", "codec"), [([], "h264"), (["--format", "prores"], "prores")])
 def test_live_writes_an_overlay_into_a_mov_unless_a_cutout_is_asked_for(
     clip: Path, options: list[str], codec: str, caplog: pytest.LogCaptureFixture

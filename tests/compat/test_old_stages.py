@@ -66,12 +66,14 @@ def test_r2_tracker_tells_its_tracklets() -> None:
     assert (np.flatnonzero(tracker.tracklets).tolist(), np.flatnonzero(tracker.alone).tolist()) == ([1], [1])
 
 
+@pytest.mark.heavy
 def test_find_yields_maps_and_steps(segmenter: Any) -> None:
     found = list(segmenter.find(FRAMES))
     assert_square(one.probability for one in found)
     assert [one.step is None for one in found] == [True] + [False] * 5
 
 
+@pytest.mark.heavy
 def test_stream_follows_and_predicts_without_its_crop(color_network: None) -> None:
     stream = old("segment.stream.Stream")(VideoOptions(**QUICK, crop="0,0,64,96"))
     assert_square(maps.values for maps in stream.without_crop().predict_maps(FRAMES))

@@ -117,6 +117,7 @@ def test_stored_maps_match_the_rendered_scene() -> None:
     assert min(region.values) > 0.9
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("function", ["stream.smoothing.warp_backward", "flow.interpolation.look_up"])
 def test_self_test_detects_wrong_warping(monkeypatch: Patch, function: str) -> None:
     """Warping is used for the smoothing of key frames and for the interpolation."""

@@ -302,6 +302,7 @@ def test_too_short_a_sequence_is_named(dataset):
         evaluate_zvos(ours, gt)
 
 
+@pytest.mark.heavy
 def test_number_of_workers_does_not_change_the_scores(dataset):
     measures = ["J", "F", "T", "MAE", "S", "Fbeta", "wFbeta", "E"]
     serial_result = evaluate_vsod(*dataset, measures=measures)
@@ -609,6 +610,7 @@ def test_unusual_names_are_scored_and_stay_text(tmp_path):
     assert "\n{[}1] a & 100.0" in (tmp_path / "t.tex").read_text()
 
 
+@pytest.mark.heavy
 def test_names_stay_text_in_plots_and_the_backend_stays(tmp_path, monkeypatch):
     matplotlib = pytest.importorskip("matplotlib")
     from matplotlib.backends.backend_agg import RendererAgg

@@ -161,6 +161,7 @@ def test_the_grid_has_the_aspect_of_the_frame_and_whole_cells(frame: tuple[int, 
     assert flow.shape == (grid[1], grid[0], 2)
 
 
+@pytest.mark.heavy
 def test_a_result_is_not_overwritten_by_the_next(scene: Scene) -> None:
     raft = RAFTFlow(iterations=1)
     images = [scene.render(index)[0] for index in range(3)]
@@ -170,6 +171,7 @@ def test_a_result_is_not_overwritten_by_the_next(scene: Scene) -> None:
     np.testing.assert_array_equal(first, first_copy)
 
 
+@pytest.mark.heavy
 def test_raft_runs_without_pytorch() -> None:
     code = (
         "import sys, numpy as np; from isomer.flow import RAFTFlow; image = np.zeros((64, 64, 3), np.uint8);"

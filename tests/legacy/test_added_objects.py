@@ -44,6 +44,7 @@ def iou(first, second):
     return (first & second).sum() / (first | second).sum()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "correction",
     [

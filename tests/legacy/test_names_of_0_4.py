@@ -91,6 +91,7 @@ def test_track_objects_finds_the_car_that_a_segmenter_has_left_out(cars: list[Se
         assert max(iou(labels == object_id, truth == car) for object_id in (1, 2)) > 0.7
 
 
+@pytest.mark.heavy
 def test_track_objects_adds_nothing_without_all_or_to_changed_frames(cars: list[SegmentedFrame]) -> None:
     changed = [replace(frame, probability=frame.probability.copy()) for frame in cars]
     for frames in track_objects(iter(cars)), track_objects(changed, keep=["all"]):

@@ -389,6 +389,7 @@ def test_bad_zips_are_refused_in_one_line(tmp_path: Path, files: dict[str, bytes
     assert list(tmp_path.iterdir()) == [path]
 
 
+@pytest.mark.heavy
 @settings(max_examples=300, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(changes=st.lists(st.tuples(st.integers(0, 999), st.integers(0, 255)), min_size=1, max_size=3))
 def test_a_damaged_zip_raises_only_input_error(tmp_path: Path, changes: list[tuple[int, int]]) -> None:

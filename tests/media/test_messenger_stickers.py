@@ -116,6 +116,7 @@ def test_a_sticker_keeps_the_limits_and_uses_its_bytes(messenger: str, reach: in
     assert 0.1 < areas.min() <= areas.max() < 1.03 * areas.min()  # the ball is whole, and leaves no trail
 
 
+@pytest.mark.heavy
 @pytest.mark.filterwarnings("error")
 @pytest.mark.parametrize("messenger", LIMITS)
 def test_a_short_sticker_begins_with_its_object_and_keeps_its_colors(messenger: str) -> None:

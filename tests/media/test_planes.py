@@ -89,6 +89,7 @@ def test_outputs_in_planes_show_what_those_in_rgb_do(name: str, coding: Coding, 
         assert np.percentile(cv2.absdiff(actual, expected), 93) <= 3  # others lie on hard outlines
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("output", ["overlay.mp4", "composite.mp4", "cutout.webm"])
 def test_the_usual_outputs_need_neither_rgb_nor_a_float_map_of_the_frame(
     output: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

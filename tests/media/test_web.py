@@ -404,6 +404,7 @@ def test_a_download_that_breaks_off_is_an_error(serve: Serve, site: Path, name: 
         read_sides(f"{server.url}/{name}")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("color_network")
 def test_a_download_in_chunks_that_breaks_off_writes_nothing(
     serve: Serve, tmp_path: Path, capfd: pytest.CaptureFixture[str]
@@ -496,6 +497,7 @@ def test_a_missing_segment_is_skipped_and_no_local_file_is_read(
     assert "a part is missing (HTTP status 404)" in caplog.text
 
 
+@pytest.mark.heavy
 def test_a_broadcast_goes_on_with_the_segments_that_are_added(serve: Serve, site: Path) -> None:
     playlist = (site / "32/list.m3u8").read_text()
     (site / "32/live.m3u8").write_text(playlist[: playlist.rindex("#EXTINF")])

@@ -261,6 +261,7 @@ def valid_files(model: Isomer, tmp_path_factory: pytest.TempPathFactory) -> dict
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("kind", ["own", "zip", "legacy"])
 @given(fraction=st.floats(0, 1, exclude_max=True))
 @settings(max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -459,6 +460,7 @@ def imagenet_file(name: str) -> dict[str, Any]:
     return {"model": state}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", [name for name in ENCODERS if name not in SCALES])
 def test_imagenet_weights_load(name: str, tmp_path: Path) -> None:
     content, path = imagenet_file(name), tmp_path / "imagenet.pth"

@@ -34,6 +34,7 @@ def test_folded_batch_norms_give_the_same_maps(name: str, tmp_path: Path) -> Non
         torch.testing.assert_close(actual_map, expected_map, atol=1e-4 * float(expected_map.abs().max()), rtol=1e-4)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", SCALES)
 @torch.inference_mode()
 def test_maps_match_the_published_package(name: str, shared: Path) -> None:

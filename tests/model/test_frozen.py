@@ -30,6 +30,7 @@ def test_tensors_are_those_that_onnx_reads() -> None:
     assert all(np.array_equal(values, expected[name]) for name, values in tensors.items())
 
 
+@pytest.mark.heavy
 @torch.no_grad()
 def test_features_are_those_of_the_graph_in_the_package() -> None:
     image = cv2.resize(np.random.default_rng(0).integers(256, size=(6, 8, 3), dtype=np.uint8), (128, 96))

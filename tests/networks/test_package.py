@@ -77,6 +77,7 @@ def test_converted_weights_of_others_state_that_they_were_changed(name: str) -> 
     assert "Apache License 2.0. Changed by" in onnx.load(BUNDLED_WEIGHTS / name).doc_string
 
 
+@pytest.mark.heavy
 def test_segmenting_imports_no_pytorch(car_clip: Path, tmp_path: Path) -> None:
     """In a new process in which PyTorch cannot be imported."""
     pytest.importorskip("openvino")
@@ -90,6 +91,7 @@ def test_segmenting_imports_no_pytorch(car_clip: Path, tmp_path: Path) -> None:
     assert len(list((tmp_path / "masks").iterdir())) == 3
 
 
+@pytest.mark.heavy
 def test_other_checkpoints_need_pytorch(tmp_path: Path) -> None:
     (tmp_path / "own.safetensors").write_bytes(b"weights")
     code = (

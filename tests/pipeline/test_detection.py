@@ -138,6 +138,7 @@ def test_commercial_use_opens_no_other_weights_also_for_clicks_in_a_project(monk
     assert read_gray(next(Path("out").glob("*_masks/*1.png")))[90, 118] == 0
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("quality", ["fast", pytest.param("default", marks=pytest.mark.heavy)])
 def test_commercial_use_needs_no_detector_and_takes_frames_as_they_come(scene, monkeypatch, quality):
     def fail(*_):

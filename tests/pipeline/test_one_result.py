@@ -79,6 +79,7 @@ def test_all_ways_give_the_same_maps(options: dict[str, Any], clip: Path) -> Non
         np.testing.assert_array_equal(way(clip, **options), expected, way.__name__)
 
 
+@pytest.mark.heavy
 def test_all_ways_track_the_same_frames(clip: Path, color_sam: Any) -> None:
     """The command passes the values of its preset, while Python leaves them open."""
     for frame, _ in render_boxes([MovingBox(RED, (90, 90), lambda n: (20 + n // 2, 10))], 10):

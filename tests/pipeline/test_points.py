@@ -46,6 +46,7 @@ def run(command):
     assert main([*command.split(), "-q"]) == 0
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("option", "thing"),
     [

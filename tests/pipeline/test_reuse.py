@@ -63,6 +63,7 @@ def test_a_second_run_loads_no_network_and_writes_the_same(options, loads, monke
     assert (len(first), len(loads)) == (5, 1)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "options",
     [{"edges": "refined"}, {"edges": "matte", "formats": ["mattes"]}, {"edges": "refined", "keep": [2]}],
@@ -80,6 +81,7 @@ def test_other_objects_or_another_kind_get_edges_of_their_own():
         assert run(**options) == run(**options, reuse=False)
 
 
+@pytest.mark.heavy
 def test_damaged_edges_are_computed_again(store):
     options, rng = {"edges": "refined", "tracking": 0, "end": 2}, np.random.default_rng(0)
     expected = run(**options)
@@ -90,6 +92,7 @@ def test_damaged_edges_are_computed_again(store):
         assert run(**options) == expected
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("cause", ["a full disk", "their limit"])
 def test_edges_that_do_not_fit_leave_nothing_behind(cause, store, monkeypatch):
     def fail(*_):

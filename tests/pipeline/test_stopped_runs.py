@@ -171,6 +171,7 @@ def test_a_stopped_output_computes_only_the_edges_that_it_lacks(tracking, monkey
     assert not computed
 
 
+@pytest.mark.heavy
 def test_a_batch_goes_on_within_a_video(monkeypatch, caplog):
     command = ["batch", "clip", "--tracking", "0", "--size", "64", "--end", "59", *COMMAND[3:]]
     assert main([*command, "-o", "expected", "--no-reuse"]) == 0

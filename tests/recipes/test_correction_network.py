@@ -23,6 +23,7 @@ def test_runtime_and_network_agree_on_the_keys() -> None:
     assert runtime._KEYS == network.KEYS
 
 
+@pytest.mark.heavy
 def test_a_click_selects_the_clicked_one_of_two_objects() -> None:
     """Judged by the whole objects, because the clicked pixels are painted in any case."""
     y, x = np.mgrid[:256, :384]

@@ -101,6 +101,7 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
     assert np.load(tmp_path / "scenes" / "00000.npy").shape == (SIDE, SIDE, 18)
 
 
+@pytest.mark.heavy
 def test_another_seed_gives_other_scenes(scene, tmp_path, monkeypatch):
     monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 1)
     image, mask = scene.render(0)

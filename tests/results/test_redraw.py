@@ -49,6 +49,7 @@ def assert_shows(maps, *boxes):
     assert min(iou(values > 127, np.isin(truth, boxes)) for values, truth in zip(maps, TRUTH, strict=True)) > 0.88
 
 
+@pytest.mark.heavy
 def test_a_painted_mask_holds_in_all_frames_and_other_objects_keep_their_ids(project):
     write_image(project.with_name("mask.png"), np.isin(TRUTH[0], (1, 2)) * np.uint8(255))
     correct(project, "--mask", f"{project.with_name('mask.png')}@0", "--redraw", "0")

@@ -75,6 +75,7 @@ def test_inputs_are_not_swapped(backend_name: str, weights: Path, inputs: tuple[
     assert np.abs(backend(*inputs) - backend(*inputs[::-1])).max() > 0.1
 
 
+@pytest.mark.heavy
 def test_results_are_not_overwritten(backend_name: str, inputs: tuple[Image, Image]) -> None:
     backend = create_backend(BUNDLED, backend_name)
     first = backend(*inputs)
@@ -83,6 +84,7 @@ def test_results_are_not_overwritten(backend_name: str, inputs: tuple[Image, Ima
     np.testing.assert_array_equal(first, first_copy)
 
 
+@pytest.mark.heavy
 def test_deleting_a_backend_frees_its_network(backend_name: str, inputs: tuple[Image, Image]) -> None:
     """Without reference cycles, the garbage collector cannot delete a network while another thread uses OpenVINO."""
     backend = create_backend(BUNDLED, backend_name)
@@ -111,6 +113,7 @@ def test_conversion_is_cached(
     assert sorted(cache.iterdir()) == cache_entries
 
 
+@pytest.mark.heavy
 def test_network_in_memory_is_not_cached(network: Isomer, cache: Path, inputs: tuple[Image, Image]) -> None:
     pytest.importorskip("openvino")
     before = sorted(cache.iterdir()) if cache.exists() else []
@@ -119,6 +122,7 @@ def test_network_in_memory_is_not_cached(network: Isomer, cache: Path, inputs: t
     assert (sorted(cache.iterdir()) if cache.exists() else []) == before
 
 
+@pytest.mark.heavy
 def test_backend_works_without_a_cache_folder(
     weights: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, inputs: tuple[Image, Image]
 ) -> None:
@@ -150,6 +154,7 @@ def test_error_names_the_extra_of_a_missing_package(weights: Path, monkeypatch: 
     assert isinstance(create_backend(weights, device="cpu"), TorchBackend)
 
 
+@pytest.mark.heavy
 def test_cached_network_needs_no_pytorch(weights: Path) -> None:
     pytest.importorskip("openvino")
     create_backend(weights, "openvino")

@@ -198,6 +198,7 @@ def test_a_python_without_root_certificates_gets_some(tmp_path, monkeypatch):
     assert create_tls_context(uses_system=False).cert_store_stats()["x509_ca"] > 50
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(not shutil.which("openssl"), reason="openssl makes the certificates")
 def test_the_authority_of_a_company_is_accepted_once_it_is_trusted(hub, tmp_path, monkeypatch):
     def create_as_in_python_313(*arguments, **options):

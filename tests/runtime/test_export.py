@@ -24,6 +24,7 @@ from isomer.synthetic.clip import SceneSource, write_clip
 from isomer.synthetic.scene import Scene
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("processing", [True, pytest.param(False, marks=pytest.mark.heavy)])
 def test_openvino_matches_pytorch_for_any_batch_and_size(network: Isomer, tmp_path: Path, processing: bool) -> None:
     ov = pytest.importorskip("openvino")

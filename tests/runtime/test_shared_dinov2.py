@@ -9,6 +9,7 @@ from isomer.model.zoo import create_model
 from isomer.runtime import create_backend
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ["openvino", "onnx"])
 def test_both_graphs_together_give_the_maps_of_pytorch(scene, name):
     frames = np.stack([resize_image(scene.render(index)[0], (224, 128)) for index in (0, 5)])

@@ -64,6 +64,7 @@ def fetch(url: str, data: bytes | None = None, **headers: str) -> tuple[int, str
         return response.status, response.read().decode(errors="replace"), dict(response.headers)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("stripped_prefix", [b"/isomer", b""], ids=["taken off", "passed on"])
 def test_page_and_api_work_under_a_root_path(stripped_prefix: bytes, queue: JobQueue, clip: Path) -> None:
     app = create_app(queue, ServerOptions(root_path="/isomer", forwarded_allow_ips=LOOPBACK))
@@ -86,6 +87,7 @@ def test_page_and_api_work_under_a_root_path(stripped_prefix: bytes, queue: JobQ
 PUBLIC = b"x-forwarded-for: %s\r\nx-forwarded-proto: https\r\nx-forwarded-host: videos.example\r\n"
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("proxies", "forwarded_for", "client"),
     [

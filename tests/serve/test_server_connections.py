@@ -41,6 +41,7 @@ def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> Non
         assert httpx2.post(f"{address}/v1/jobs", files={"other": b""}, timeout=None).status_code != 429
 
 
+@pytest.mark.heavy
 def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.MonkeyPatch) -> None:
     async def large(scope: Scope, receive: Receive, send: Send) -> None:
         size = 2**26 if scope["path"] == "/large" else 0
@@ -75,6 +76,7 @@ def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.Mon
                 time.sleep(0.05)
 
 
+@pytest.mark.heavy
 def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -> None:
     async def slow(scope: Scope, receive: Receive, send: Send) -> None:
         with monkeypatch.context() as patch:  # only while it is the server's turn
@@ -93,6 +95,7 @@ def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -
     assert received > 2**22
 
 
+@pytest.mark.heavy
 def test_a_result_is_written_once_even_if_the_first_client_leaves(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -110,6 +113,7 @@ def test_a_result_is_written_once_even_if_the_first_client_leaves(
         assert 'isomer_results_total{kind="masks"} 1.0' in client.get("/metrics").text
 
 
+@pytest.mark.heavy
 def test_a_result_can_be_cancelled_while_it_is_written(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -131,6 +135,7 @@ def test_a_result_can_be_cancelled_while_it_is_written(
         assert len(unzip(client.get(f"{results}/masks").content)) == 10
 
 
+@pytest.mark.heavy
 def test_a_request_that_waits_while_the_server_stops_gets_503_and_no_traceback(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:

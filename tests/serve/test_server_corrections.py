@@ -87,6 +87,7 @@ def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClien
     assert (response.status_code, response.json()["detail"]) == (409, "the job has no correction to undo")
 
 
+@pytest.mark.heavy
 def test_results_between_corrections_do_not_change_the_final_masks(start: Start, tmp_path: Path) -> None:
     """With SAM 2: data that is cached between corrections must not change the masks."""
     client = start(stand_ins.segment_bright, session=open_session)
@@ -156,6 +157,7 @@ def test_a_job_of_uploaded_frames_has_no_project_file(client: TestClient) -> Non
     assert (response.status_code, response.json()["detail"].startswith("project: needs a video")) == (422, True)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("edges", ["map", "refined", "matte"])
 def test_edges_match_segment_video(
     client: TestClient, job: dict[str, Any], video: Path, tmp_path: Path, edges: str
@@ -235,6 +237,7 @@ def test_frames_that_are_not_segmented_take_no_correction(start: Start, clip: Pa
     assert not (tmp_path / "jobs" / job["id"]).exists()
 
 
+@pytest.mark.heavy
 def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
     job = wait(client, submit(client, clip))
@@ -248,6 +251,7 @@ def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path)
     assert restarted_client.get(f"/v1/jobs/{job['id']}").json()["corrections"] == [correction]
 
 
+@pytest.mark.heavy
 def test_concurrent_corrections_are_kept_up_to_the_limit(
     start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -280,6 +284,7 @@ def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, mo
     assert client.get(address).json()["corrections"] == []
 
 
+@pytest.mark.heavy
 def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
     client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=2)))
@@ -291,6 +296,7 @@ def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
     assert len(decode_video(client.get(f"{address}/preview").content)) == 2
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "correction",
     [

@@ -52,6 +52,7 @@ def test_a_click_answers_at_once_and_then_spreads_outward(erasing, tmp_path: Pat
     assert spread == {"is_complete": True, "progress": 1, "reached": [[0, 9]], "error": None, "warning": None}
 
 
+@pytest.mark.heavy
 def test_a_new_click_interrupts_the_one_before(erasing) -> None:
     client, _, address = erasing
     client.post(f"{address}/corrections", json=CLICK)
@@ -90,6 +91,7 @@ def test_a_correction_that_the_session_refuses_is_not_stored(erasing) -> None:
     assert masks(client, job).any()
 
 
+@pytest.mark.heavy
 def test_a_job_that_is_removed_while_a_correction_spreads_leaves_no_file(erasing, tmp_path: Path) -> None:
     client, job, address = erasing
     client.post(f"{address}/corrections", json=CLICK)
@@ -107,6 +109,7 @@ def test_features_are_prepared_on_request(erasing, tmp_path: Path) -> None:
         time.sleep(0.02)
 
 
+@pytest.mark.heavy
 def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip: Path, tmp_path: Path) -> None:
     client = start(stand_ins.held, session=stand_ins.Selector)
     job = submit(client, clip)
@@ -143,6 +146,7 @@ def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Pa
     assert response.json()["detail"] == "brush: touches no object; erase on one"
 
 
+@pytest.mark.heavy
 def test_bystanders_are_listed_and_shown_on_request(start: Start, tmp_path: Path) -> None:
     client = start(stand_ins.with_bystanders)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(6))))
@@ -182,6 +186,7 @@ def test_a_point_is_outlined_and_its_thing_is_split_off(start: Start, tmp_path: 
         assert client.get(f"{address}/timeline", params={"drop": dropped}).json()["empty"] == empty
 
 
+@pytest.mark.heavy
 def test_the_timeline_has_thumbnails_and_marks_the_frame_that_differs(start: Start, tmp_path: Path) -> None:
     images = two_squares(12)
     images[7][60:80, :100] = 60  # half of a square is missing
@@ -202,6 +207,7 @@ def test_marks_are_apart_and_leave_out_corrected_frames() -> None:
     assert (choose_marks(doubt), choose_marks(doubt, corrected={199})) == ([51, 200, 100], [51, 100])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("params", [{"edges": "matte"}, {"feather": 2, "keep": [1]}])
 def test_one_cutout_is_that_of_the_download(erasing, params: dict[str, Any]) -> None:
     client, _, address = erasing
@@ -211,6 +217,7 @@ def test_one_cutout_is_that_of_the_download(erasing, params: dict[str, Any]) -> 
         np.testing.assert_array_equal(image, gray(files[f"{frame:05d}.png"]))
 
 
+@pytest.mark.heavy
 def test_the_progress_says_that_a_click_has_changed_nothing(start: Start, clip: Path) -> None:
     client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
     job = wait(client, submit(client, clip))
@@ -226,6 +233,7 @@ def test_the_progress_says_that_a_click_has_changed_nothing(start: Start, clip: 
     assert read_warning() is None
 
 
+@pytest.mark.heavy
 def test_the_tasks_of_a_new_job_import_no_legacy_code() -> None:
     script = "import sys, isomer.serve.app; print(*sys.modules)"
     modules = subprocess.check_output([sys.executable, "-c", script], text=True).split()

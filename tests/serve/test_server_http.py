@@ -64,6 +64,7 @@ def test_the_api_is_described(start: Start) -> None:
     assert "429" in api["paths"]["/v1/jobs"]["post"]["responses"]
 
 
+@pytest.mark.heavy
 def test_the_description_suffices_to_call_every_route(start: Start, clip: Path, tmp_path: Path) -> None:
     """Calls each route as a generated client does, and checks status and content of the answer."""
     jsonschema = pytest.importorskip("jsonschema")

@@ -65,6 +65,7 @@ def test_a_crash_costs_one_job(start: Start, clip: Path) -> None:
     assert client.get("/health").json() == {"status": "ok"}
 
 
+@pytest.mark.heavy
 def test_a_job_fails_at_its_time_limit(start: Start, clip: Path) -> None:
     client = start(stand_ins.endless, job_seconds=1)
     job = wait(client, submit(client, clip))
@@ -124,6 +125,7 @@ def test_jobs_survive_a_restart(start: Start, tmp_path: Path, clip: Path) -> Non
     assert not (tmp_path / "jobs" / running["id"] / "half-done").exists()
 
 
+@pytest.mark.heavy
 def test_jobs_survive_a_crash_once(start: Start, tmp_path: Path, clip: Path) -> None:
     client = start(stand_ins.endless)
     job = submit(client, clip)

@@ -18,7 +18,9 @@ from isomer.results.project import read_project
 CLICK = {"frame": 1, "remove": [[0.79, 0.36]]}  # on the right square
 
 
-@pytest.mark.parametrize(("query", "first", "count"), [("", 0, 6), ("start=0.08&end=0.2", 2, 3)])
+@pytest.mark.parametrize(
+    ("query", "first", "count"), [pytest.param("", 0, 6, marks=pytest.mark.heavy), ("start=0.08&end=0.2", 2, 3)]
+)
 def test_a_project_has_the_masks_of_its_job_and_opens_again(
     start: Start, tmp_path: Path, query: str, first: int, count: int
 ) -> None:
@@ -45,6 +47,7 @@ def test_a_project_has_the_masks_of_its_job_and_opens_again(
     assert masks(client, again)[:, 46, 152].all()
 
 
+@pytest.mark.heavy
 def test_the_project_of_a_video_with_a_long_name_finds_it(start: Start, clip: Path, tmp_path: Path) -> None:
     client, video = start(stand_ins.segment_bright), tmp_path / "home" / ("\u732b" * 82 + ".mp4")
     video.parent.mkdir()

@@ -71,6 +71,7 @@ def test_a_crop_matches_segment_video(start: Start, tmp_path: Path) -> None:
     assert all(gray(data).any() for data in masks.values())
 
 
+@pytest.mark.heavy
 def test_results_leave_bars_and_boxes_as_they_are(start: Start, tmp_path: Path) -> None:
     clip = encode_images(tmp_path / "bars.mp4", [with_bars(PILLARBOX)] * 3)
     client = start()

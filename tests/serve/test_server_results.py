@@ -242,6 +242,7 @@ def test_events_end_with_the_result(start: Start, clip: Path) -> None:
     assert counts == sorted(counts)
 
 
+@pytest.mark.heavy
 def test_frames_are_taken_in_the_order_they_come(start: Start, tmp_path: Path) -> None:
     client = start(stand_ins.segment_bright)
     images = moving_square(6)
@@ -267,6 +268,7 @@ def test_a_removed_job_is_gone(start: Start, clip: Path) -> None:
         assert client.get(f"/v1/jobs/{job['id']}{path}").status_code == 404
 
 
+@pytest.mark.heavy
 def test_a_damaged_video_is_done_with_a_warning(client: TestClient, tmp_path: Path) -> None:
     cut = encode(tmp_path / "cut.mkv", fps=2)
     cut.write_bytes(cut.read_bytes()[: -cut.stat().st_size // 6])
@@ -398,6 +400,7 @@ def test_one_hidden_frame_is_that_of_the_download(client: TestClient, job: dict)
         assert np.array_equal(gray(single), gray(images[f"{frame:05d}.png"]))
 
 
+@pytest.mark.heavy
 def test_a_point_chooses_the_subject_of_a_job(client: TestClient, tmp_path: Path) -> None:
     video = {"video": ("two.mp4", encode_images(tmp_path / "two.mp4", two_squares(3)).read_bytes())}
     job = wait(client, client.post("/v1/jobs?at=0.79,0.39&quality=fast", files=video).json())

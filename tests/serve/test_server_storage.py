@@ -30,6 +30,7 @@ def test_storage_is_limited(start: Start, clip: Path, tmp_path: Path) -> None:
     assert client.post("/v1/jobs", files={"video": large.read_bytes()}).status_code == 507
 
 
+@pytest.mark.heavy
 def test_concurrent_results_stay_within_the_storage_limit(start: Start, tmp_path: Path, clip: Path) -> None:
     client = start(stand_ins.noisy, upload_mib=1, storage_mib=1)
     job = wait(client, submit(client, clip))

@@ -48,6 +48,7 @@ def test_a_commercial_server_has_only_commercial_jobs_and_projects(start: Start,
             assert (response.status_code, response.json()["detail"][:31]) == (422, "project: not for commercial use")
 
 
+@pytest.mark.heavy
 def test_a_commercial_server_takes_over_the_jobs_of_the_default(clip: Path, tmp_path: Path) -> None:
     with start_with(VideoOptions(), tmp_path / "jobs") as client:
         job = wait(client, submit(client, clip))

@@ -71,6 +71,7 @@ def test_unsure_or_single_votes_change_nothing(monkeypatch, vote, is_outlined):
     assert set(keeps_thing(monkeypatch, vote, is_outlined=is_outlined)) == {is_outlined}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("vote", "left", "speed", "is_kept"),
     [(0.94, 150, 0, False), (0.94, 90, 0, False), (1, 150, 0, True), (0.94, 150, 3, True)],
@@ -85,6 +86,7 @@ def test_beside_another_object_one_at_rest_needs_certain_votes(vote, left, speed
         assert [frame.mask()[truth == number].mean() > 0.5 for number in (1, 2)] == [True, is_kept]
 
 
+@pytest.mark.heavy
 def test_a_later_correction_happens_once_and_lasts(monkeypatch):
     kept = keeps_thing(monkeypatch, lambda number: number > 5, is_outlined=False, length=160)
     assert (kept[0], kept[-1]) == (False, True)

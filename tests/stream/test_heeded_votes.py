@@ -32,6 +32,7 @@ def test_a_vote_that_doubts_the_object_has_no_say():
     assert decide(1, 0, body_vote=0.6)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("quality", ["best", "default"])
 def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam, quality):
     frames, truths = zip(*render_boxes([MovingBox(BLUE, (100, 140), lambda n: (20 + n, 20))], 120), strict=True)

@@ -47,6 +47,7 @@ RACKET = MovingBox(BLUE, (36, 24), lambda n: (80 + 2 * n, 70))
 CLUB = MovingBox(BLUE, (50, 5), lambda n: (80 + 2 * n, 70))  # too thin for a candidate, so a dispute has to find it
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("thing", "least"), [(RACKET, 0.7), (CLUB, 0.6)], ids=["racket", "club"])
 def test_a_carried_thing_is_kept_from_the_first_frame_with_an_id_of_its_own(color_sam, thing, least):
     images, truths = render([PLAYER, thing], 70)

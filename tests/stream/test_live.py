@@ -150,6 +150,7 @@ def test_first_interrupt_ends_a_paused_video(paused_video: Path) -> None:
     assert not is_reader_running()
 
 
+@pytest.mark.heavy
 def test_time_limit_ends_a_camera_without_frames() -> None:
     assert list(LiveSource(Device(1), seconds=0.1)) == []
 
@@ -237,6 +238,7 @@ def test_a_newcomer_is_covered_before_the_networks_have_seen_them() -> None:
         assert not mask[:, 120:220].any()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", ["clip.m3u8", "clip.ts"])
 def test_frames_that_a_web_server_sends_at_once_play_at_their_own_times(name: str, tmp_path: Path) -> None:
     with av.open(str(tmp_path / name), "w") as container:

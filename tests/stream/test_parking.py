@@ -107,6 +107,7 @@ def test_the_tracker_gets_the_pixels_of_1080p_in_as_many_bytes(size, in_planes):
     assert np.abs(small.image[500].astype(int) - expected).mean() < 8  # flat gray would be off by 40 or more
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("quality", "size"), [("default", (1920, 1080)), ("fast", (960, 540))])
 def test_only_the_tracker_reads_4k_at_1080p(color_network, monkeypatch, quality, size):
     def park(*arguments):

@@ -70,6 +70,7 @@ def test_batch_size_and_prefetching_do_not_change_the_maps(
         np.testing.assert_allclose(result.probability, expected_result.probability, atol=1e-4)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("every_region")
 @pytest.mark.parametrize("views", [2, 4])
 @pytest.mark.usefixtures("unrounded")

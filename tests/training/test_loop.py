@@ -532,6 +532,7 @@ def test_100_steps_reduce_the_validation_error(config_file: Path) -> None:
     assert best_scores["J&F"] == pytest.approx(max(scores.values()), abs=2e-3)
 
 
+@pytest.mark.heavy
 def test_the_averaged_weights_get_their_own_statistics_of_batch_norm(config_file: Path) -> None:
     config = load_config(config_file, ["optimizer.steps=3", "optimizer.batch=2", "optimizer.norm_batches=2"])
     assert train(config)

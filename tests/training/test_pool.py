@@ -77,6 +77,7 @@ def test_only_a_moving_object_leaves_the_ground() -> None:
     assert at_rest < 0.2 < 0.5 < in_motion
 
 
+@pytest.mark.heavy
 def test_frames_recur_with_other_motions_and_masks(config_file: Path) -> None:
     config = load_config(config_file, POOL)
     samples, by_frame = build_samples(config), defaultdict(list)
