@@ -137,6 +137,18 @@ def test_an_added_part_that_the_tracker_confuses_with_the_background_adds_none()
     assert masks[truth == 1].mean() < 0.01
 
 
+@pytest.mark.parametrize("object_id", [1, 2], ids=["as a part", "as a new object"])
+def test_a_large_added_part_is_not_followed_into_scenery_that_slides_in(object_id):
+    body, wing = during(range(COUNT), RED, (30, 30), (140, 80)), during([0], GREEN, (30, 24), (140, 110))
+    shore = [during([n], GREEN, (width, 60), (WIDTH - width, 0)) for n, width in ((1, 20), (2, 50), (3, 120))]
+    session, truth = open_session([body, wing, *shore], [1, 0, 0, 0, 0])
+    session.click(0, 155, 122, object_id=object_id)
+    with pytest.warns(UserWarning, match="leaves out 2 frames"):
+        masks = read_masks(session)
+    assert masks[0][truth[0] == 2].mean() > 0.8
+    np.testing.assert_array_equal(masks[2:], truth[2:] == 1)
+
+
 def test_a_thing_that_grows_is_followed_with_a_warning():
     sides, body = (30, 40, 50, 66), during(range(COUNT), RED, (70, 70), (20, 60))
     growing = [during([n], BLUE, (side, side), (240 - side // 2, 90 - side // 2)) for n, side in enumerate(sides)]

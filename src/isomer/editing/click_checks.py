@@ -65,6 +65,7 @@ class ClickGuard:
         first_area = largest_area = float(prompt.mask.mean())
         clicked = self._read_layers(prompt.position)
         others, first_share = list_other_objects(prompt, clicked), _measure_share(prompt.mask, clicked.mask)
+        attached = object_ids(clicked.owners * touched_regions(clicked.mask, prompt.mask))
         for position, probability, _ in frames:
             layers = self._read_layers(position)
             probability = resize_map(probability, *layers.mask.shape)
@@ -75,8 +76,9 @@ class ClickGuard:
             is_large = change > _LARGE_CHANGE * layers.mask.mean() > 0
             area = float(target.mean())
             has_jumped = area > _MAX_GROWTH * largest_area
-            has_spread = (
-                area > _MAX_GROWTH * first_area and _measure_share(target, layers.mask) > _MAX_GROWTH * first_share
+            has_spread = area > _MAX_GROWTH * first_area and (
+                _measure_share(target, layers.mask) > _MAX_GROWTH * first_share
+                or (prompt.effect is Effect.EXTEND and _has_left(target, layers.mask_of(*attached)))
             )
             if is_large and (has_jumped or has_spread):
                 self._skipped += 1
@@ -157,6 +159,14 @@ def _is_idle(results: Results, prompts: Iterable[Prompt]) -> bool:
 def _measure_share(target: Mask, shown: Mask) -> float:
     """Return the area of a target as a fraction of that of the target and all regions that it touches."""
     return coverage(target, touched_regions(shown | target, target))
+
+
+def _has_left(target: Mask, attached: Mask) -> bool:
+    """Whether an added part is larger than the objects that it was attached to, and lies beside them.
+
+    Between two key frames, filling turns SAM 2's jump to the scenery into a steady growth, which only this tells.
+    """
+    return bool(0 < np.count_nonzero(attached) < np.count_nonzero(target)) and coverage(target, attached) < 0.5
 
 
 def _count(frames: int) -> str:
