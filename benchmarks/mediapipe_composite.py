@@ -2,7 +2,7 @@
 
     python mediapipe_composite.py VIDEO PHOTO OUTPUT
 
-It needs an environment of its own, with `pip install mediapipe==0.10.21 av`.
+It needs an environment of its own, with `pip install mediapipe==0.10.14 av`.
 """
 
 import sys

@@ -2,7 +2,7 @@
 
 import { listVideos } from "./saved-videos.js";
 
-const RELATIVE_TIME = { fast: 0.4, default: 1, best: 5 }; // from the table of qualities in the README
+const RELATIVE_TIME = { fast: 0.6, default: 1, best: 4 }; // from the table of qualities in the README
 const USUAL = { quality: "default", framesPerSecond: 5 };
 
 /** Return the seconds for so many frames; `isThorough` if the detector searches them closely. */
