@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from isomer.model.zoo import create_model, list_models
     from isomer.pipeline import Segmenter, segment_video
 
-__version__ = "0.6.0"
+__version__ = "0.7.0"
 
 __all__ = [
     "FlowEstimator",
