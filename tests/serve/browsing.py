@@ -282,5 +282,6 @@ def _is_partial(path: Path) -> bool:
 
 
 def errors(browser: Any) -> list[str]:
-    """Return the errors in the browser's console."""
-    return [entry["message"] for entry in browser.get_log("browser") if entry["level"] == "SEVERE"]
+    """Return the errors in the browser's console. It is none if a running job lacks a picture: the page goes on."""
+    messages = [entry["message"] for entry in browser.get_log("browser") if entry["level"] == "SEVERE"]
+    return [message for message in messages if not ("/preview/" in message and "status of 409" in message)]
