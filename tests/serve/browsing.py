@@ -282,6 +282,6 @@ def _is_partial(path: Path) -> bool:
 
 
 def errors(browser: Any) -> list[str]:
-    """Return the errors in the browser's console. It is none if a running job lacks a picture: the page goes on."""
+    """Return the errors in the browser's console, except the 409 for a preview that a running job lacks so far."""
     messages = [entry["message"] for entry in browser.get_log("browser") if entry["level"] == "SEVERE"]
     return [message for message in messages if not ("/preview/" in message and "status of 409" in message)]

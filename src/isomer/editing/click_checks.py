@@ -65,7 +65,7 @@ class ClickGuard:
         first_area = largest_area = float(prompt.mask.mean())
         clicked = self._read_layers(prompt.position)
         others, first_share = list_other_objects(prompt, clicked), _measure_share(prompt.mask, clicked.mask)
-        attached = object_ids(clicked.owners * touched_regions(clicked.mask, prompt.mask))
+        attached_ids = object_ids(clicked.owners * touched_regions(clicked.mask, prompt.mask))
         for position, probability, _ in frames:
             layers = self._read_layers(position)
             probability = resize_map(probability, *layers.mask.shape)
@@ -78,7 +78,7 @@ class ClickGuard:
             has_jumped = area > _MAX_GROWTH * largest_area
             has_spread = area > _MAX_GROWTH * first_area and (
                 _measure_share(target, layers.mask) > _MAX_GROWTH * first_share
-                or (prompt.effect is Effect.EXTEND and _has_left(target, layers.mask_of(*attached)))
+                or (prompt.effect is Effect.EXTEND and _is_detached(target, layers.mask_of(*attached_ids)))
             )
             if is_large and (has_jumped or has_spread):
                 self._skipped += 1
@@ -161,10 +161,11 @@ def _measure_share(target: Mask, shown: Mask) -> float:
     return coverage(target, touched_regions(shown | target, target))
 
 
-def _has_left(target: Mask, attached: Mask) -> bool:
-    """Whether an added part is larger than the objects that it was attached to, and lies beside them.
+def _is_detached(target: Mask, attached: Mask) -> bool:
+    """Whether an added part is larger than the objects that it touched at the click, and is mostly outside of them.
 
-    Between two key frames, filling turns SAM 2's jump to the scenery into a steady growth, which only this tells.
+    Then SAM 2 has probably jumped to the scenery. The check for sudden growth misses that, because the intermediate
+    frames are interpolated, so the part seems to grow steadily.
     """
     return bool(0 < np.count_nonzero(attached) < np.count_nonzero(target)) and coverage(target, attached) < 0.5
 
