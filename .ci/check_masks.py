@@ -11,10 +11,10 @@ from pathlib import Path
 
 import numpy as np
 
+from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray
 from isomer.metrics import RegionSimilarity
-from isomer.synthetic.car_scene import draw_scene
 
 FRAMES, SIZE, SEED = 72, (854, 480), (0, 0)
 STEP = 7  # between the compared frames, because rendering is slow; key frames and others take turns

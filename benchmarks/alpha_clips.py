@@ -22,11 +22,11 @@ from edge_scene import KINDS, draw_edge_scene
 from numpy.typing import NDArray
 from screen_key import key_screen
 
+from isomer.datasets.synthetic.motion import similarity
 from isomer.media import open_frames
+from isomer.media.drawing.foreground import place_over
 from isomer.media.images.files import read_gray, read_image
 from isomer.media.images.yuv import to_planes, to_video_frame
-from isomer.media.writing.foreground import place_over
-from isomer.synthetic.motion import similarity
 
 Image = NDArray[np.uint8]
 

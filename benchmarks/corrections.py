@@ -29,7 +29,6 @@ import numpy as np
 
 from isomer import Session
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
-from isomer.editing.applying import CorrectionWarning
 from isomer.masks import Mask, create_disc, touched_regions
 from isomer.media import FrameSource, open_frames
 from isomer.media.annotations.rle import encode_rle
@@ -38,7 +37,8 @@ from isomer.media.reading.sampling import select_frames
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, read_results
-from isomer.results import Results
+from isomer.pipeline.editing.applying import CorrectionWarning
+from isomer.pipeline.results import Results
 
 SEQUENCES = [
     "bmx-bumps",

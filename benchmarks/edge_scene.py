@@ -8,9 +8,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.synthetic.car_scene import landscape, noise
-from isomer.synthetic.motion import Motion, bounce, similarity, swing
-from isomer.synthetic.scene import Image, Layer, Mask, Scene
+from isomer.datasets.synthetic.car_scene import landscape, noise
+from isomer.datasets.synthetic.motion import Motion, bounce, similarity, swing
+from isomer.datasets.synthetic.scene import Image, Layer, Mask, Scene
 
 KINDS = ("hair", "motion blur", "defocus")
 """Kinds of difficult edges."""

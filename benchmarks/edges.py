@@ -34,7 +34,7 @@ from isomer.errors import InputError
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import EDGES
-from isomer.stream.edge_refiner import EdgeRefiner
+from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 
 Image = NDArray[np.uint8]
 Method = Callable[[Path], Iterator[Image]]
@@ -68,7 +68,7 @@ def run_isomer(options: str, clip: Path) -> Iterator[Image]:
 
 def run_peer(model: Path, clip: Path) -> Iterator[Image]:
     """Yield the cutouts of RobustVideoMatting."""
-    from isomer.runtime.onnx_core import open_session
+    from isomer.runtime.backends.onnx_core import open_session
 
     session, state = open_session(model, "cpu", None), [np.zeros((1, 1, 1, 1), np.float32)] * 4
     for frame in open_frames(clip):

@@ -35,8 +35,8 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
-from isomer.stream.map_memory import MapMemory
-from isomer.stream.stream_networks import StreamNetworks
+from isomer.pipeline.maps.map_memory import MapMemory
+from isomer.pipeline.stream_networks import StreamNetworks
 
 TABLE = Path(__file__).with_suffix(".tsv")
 HALVES = "choosing", "reporting"

@@ -17,11 +17,11 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.flow.warp import resize_map
 from isomer.media import open_frames
+from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.votes import Votes
-from isomer.stream.frame_maps import FrameMaps
-from isomer.stream.stream import Stream
+from isomer.pipeline.stream import Stream
 
 STAGES = "votes", "first outline", "map", "alpha"
 _BACKDROP = np.array([255, 0, 255], np.float32)  # few objects are magenta

@@ -26,20 +26,20 @@ from numpy.typing import NDArray
 from PIL import Image
 
 from isomer import Segmenter, create_model, segment_video
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.motion import Motion
+from isomer.datasets.synthetic.scene import Layer, Scene
 from isomer.flow import DISFlow, Flow, flow_to_image, frames_with_flow
 from isomer.media import Frame, RenderOptions, open_frames
+from isomer.media.drawing import rendering
+from isomer.media.drawing.overlay import draw_rgb, tint_mask
 from isomer.media.images.files import read_gray, read_image, write_image
 from isomer.media.images.resize import network_size
-from isomer.media.writing import rendering
-from isomer.media.writing.overlay import draw_rgb, tint_mask
 from isomer.model.fusion import SGST, ContextSharing
 from isomer.model.network import Isomer
 from isomer.options import EDGES, QualityPreset, VideoOptions
 from isomer.pipeline import find_objects
 from isomer.runtime.uint8_network import Uint8Network
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.motion import Motion
-from isomer.synthetic.scene import Layer, Scene
 
 sys.path.append(str(Path(__file__).parents[1] / "benchmarks"))
 from edge_scene import draw_edge_scene

@@ -12,8 +12,8 @@ from pathlib import Path
 
 import numpy as np
 
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
 
 sys.path.append(str(Path(__file__).parents[1] / "benchmarks"))
 from edge_scene import draw_edge_scene

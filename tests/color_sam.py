@@ -10,7 +10,7 @@ from drawn_objects import find_extremes
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, touched_regions
-from isomer.networks.sam2 import MASK_SIDE, SIDE, SMALL_SIDE, Features, Memory, PointKind, PromptPoint, Proposal
+from isomer.runtime.networks.sam2 import MASK_SIDE, SIDE, SMALL_SIDE, Features, Memory, PointKind, PromptPoint, Proposal
 
 
 class ColorSam:

@@ -17,10 +17,10 @@ from drawn_objects import ColorBackend
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
-from isomer.networks.sam2 import SIDE, Features, Sam2
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
-from isomer.synthetic.scene import Scene
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.scene import Scene
+from isomer.runtime.networks.sam2 import SIDE, Features, Sam2
 from isomer.system.process_settings import let_idle_threads_sleep
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ def pytest_configure() -> None:
     os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # loopback only, also where a test imports Ray itself
     signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it, and tests send it
     with suppress(ImportError):
-        import isomer.runtime.openvino_core  # noqa: F401
+        import isomer.runtime.backends.openvino_core  # noqa: F401
 
 
 @pytest.hookimpl(wrapper=True)
@@ -114,12 +114,13 @@ def shared_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 def load_once() -> Iterator[dict[str, object]]:
     """Load each network of the package once per process; yield the functions that this replaces, by name."""
     try:
-        from isomer.runtime import network, openvino
+        from isomer.runtime import network
+        from isomer.runtime.backends import openvino
     except ImportError:
         yield {}
         return
     replacements = {
-        "isomer.runtime.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
+        "isomer.runtime.backends.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
         "isomer.runtime.network._load_in_openvino": (network._load_in_openvino, cache(network._load_in_openvino)),
     }
     with pytest.MonkeyPatch.context() as patch:
@@ -192,14 +193,14 @@ def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def color_network(monkeypatch: pytest.MonkeyPatch, color_sam: ColorSam) -> None:
     """Let commands and batches, which take no backend object, segment and track what is not gray."""
-    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: ColorBackend())
 
 
 @pytest.fixture
 def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
     """Track by colors instead of with SAM 2, which takes a second for each frame."""
     sam = ColorSam()
-    for module in "stream.stream_networks", "editing.workspace", "pipeline.late_objects":
+    for module in "pipeline.stream_networks", "pipeline.editing.workspace", "pipeline.late_objects":
         monkeypatch.setattr(f"isomer.{module}.load_sam2", lambda _: sam)
     return sam
 
@@ -221,11 +222,11 @@ def shared_features() -> Iterator[None]:
 @pytest.fixture
 def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep the regions outside the main object, because random networks find regions everywhere."""
-    monkeypatch.setattr("isomer.stream.interpolated_frames.keep_main_object", lambda predictions: predictions)
+    monkeypatch.setattr("isomer.pipeline.maps.interpolated_frames.keep_main_object", lambda predictions: predictions)
 
 
 @pytest.fixture
 def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
-    for name in ("interpolated_frames.probability_to_uint8", "edge_refiner.probability_from_uint8"):
-        monkeypatch.setattr(f"isomer.stream.{name}", lambda values: values)
+    for name in ("maps.interpolated_frames.probability_to_uint8", "edges.edge_refiner.probability_from_uint8"):
+        monkeypatch.setattr(f"isomer.pipeline.{name}", lambda values: values)

@@ -7,8 +7,8 @@ import everyday
 import numpy as np
 import pytest
 
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
 
 
 def test_only_frames_with_a_true_mask_are_scored(tmp_path) -> None:

@@ -9,10 +9,10 @@ from pathlib import Path
 import numpy as np
 import pytest
 
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.scene import Scene
 from isomer.media import OUTPUT_FORMATS, SegmentedFrame, open_frames, open_output
 from isomer.media.images.files import read_gray, read_image
-from isomer.synthetic.clip import SceneSource, write_clip
-from isomer.synthetic.scene import Scene
 
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "handover.md"
 

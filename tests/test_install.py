@@ -23,7 +23,7 @@ import yaml
 import isomer
 from isomer.cli.main import add_command, build_parser, main
 from isomer.errors import how_to_install
-from isomer.networks.detector import Detector, load_detector
+from isomer.runtime.networks.detector import Detector, load_detector
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 ROOT = Path(__file__).resolve().parents[1]

@@ -88,7 +88,7 @@ def test_merged_shards_equal_the_unsharded_video(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: MixingBackend())
+    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: MixingBackend())
     clip = write_clip(tmp_path / "clip.mp4", motion)
     options = {"size": 64, "tracking": 0, "detail": 0, "edges": "map", "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
@@ -110,7 +110,7 @@ def test_merged_shards_equal_the_unsharded_video(
 @pytest.mark.heavy
 def test_merged_shards_know_their_cuts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """An object is placed anew in each shot, also in one that begins with a shard."""
-    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: ColorBackend())
     (clip := tmp_path / "clip").mkdir()
     for index in range(48):
         shot = int(index >= 24) + int(index >= 36)
@@ -173,7 +173,7 @@ def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypa
     def count_runs(inputs: dict[str, np.ndarray]) -> list[np.ndarray]:
         return [2 * np.arctanh(0.99 * inputs["last"]) + 0.1]  # the logits of its last result, and a little more
 
-    monkeypatch.setattr("isomer.stream.detail.load_network", lambda *_, **__: count_runs)
+    monkeypatch.setattr("isomer.objects.filling.detail.load_network", lambda *_, **__: count_runs)
     texture = np.random.default_rng(0).integers(0, 32, (16, 16, 3), np.uint8)
     frames = [
         Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "")

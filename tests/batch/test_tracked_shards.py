@@ -12,10 +12,10 @@ from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
-from isomer.pipeline.store import append_maps
-from isomer.pipeline.stored_parts import list_parts
-from isomer.results import Results
-from isomer.stream.loop import MapTask
+from isomer.pipeline.loop import MapTask
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.store import append_maps
+from isomer.pipeline.storage.stored_parts import list_parts
 
 INTERVAL = 144
 
@@ -28,7 +28,7 @@ class RedBackend(ColorBackend):
 
 @pytest.fixture(autouse=True)
 def short_interval(monkeypatch):
-    for module in "stream.tracked_frames", "batch.shards":
+    for module in "objects.tracking.tracked_frames", "batch.shards":
         monkeypatch.setattr(f"isomer.{module}.RESTART_INTERVAL", INTERVAL)
 
 
@@ -79,7 +79,7 @@ def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path,
     ]
     frames, truths = zip(*render_boxes(boxes, 280), strict=True)
     write_images(tmp_path / "clip", frames)
-    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: SlowToSee())
+    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: SlowToSee())
     options = {"formats": ("probabilities",), "tracking": 448, "detail": 0, "edges": "map"}
     segment_video(tmp_path / "clip", tmp_path / "whole", **options)
 

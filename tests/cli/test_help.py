@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import argparse
-import pkgutil
 import re
+from pathlib import Path
 
 import pytest
 
@@ -29,7 +29,7 @@ def test_everyday_commands_come_first_and_research_last(capsys: pytest.CaptureFi
     text = capsys.readouterr().out
     assert text.partition("  every day\n")[2].split()[0] == "segment"
     assert text.index("demo") < text.index("  research\n") < text.index("train")
-    modules = {module.name for module in pkgutil.iter_modules(isomer.cli.__path__) if not module.name.startswith("_")}
+    modules = {file.stem for file in Path(isomer.cli.__path__[0]).glob("[!_]*.py")}
     assert set(re.findall(r"^    (\w+)  ", text, re.MULTILINE)) == modules - {"main"}
 
 

@@ -146,7 +146,7 @@ def test_export_keeps_files_that_are_not_named(
         pytest.importorskip(package)
     import torch
 
-    from isomer.runtime import export
+    from isomer.runtime.exporting import export
 
     class Addition(torch.nn.Module):
         def forward(self, frames: torch.Tensor, flows: torch.Tensor) -> torch.Tensor:

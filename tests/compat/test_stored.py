@@ -17,8 +17,8 @@ from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.options.output_settings import resume_options
 from isomer.pipeline.dataset import read_settings as read_predictions
-from isomer.results import Results
-from isomer.results.project import read_project
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.project import read_project
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits

@@ -16,7 +16,7 @@ from PIL import Image
 from isomer.masks import iou
 from isomer.objects.corrections import Correction, Stroke
 from isomer.pipeline import add_corrections, open_project, segment_video
-from isomer.results.project import read_project
+from isomer.pipeline.results.project import read_project
 
 STORED = Path(__file__).with_name("stored")
 FORMAT_2 = sorted(path.relative_to(STORED).as_posix() for path in STORED.glob("r[4-8]/**/*.isomer.json"))
@@ -120,7 +120,7 @@ def read_steps(project: Path) -> list[np.ndarray]:
 
 
 def test_a_correction_of_0_7_0_is_limited_without_a_network(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("isomer.editing.workspace.load_sam2", None)
+    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
     project = copy_project("r8/project/cars.isomer.json", tmp_path)
     _, first, second = read_steps(project)
     frame = read_project(project).corrections[1].frame
@@ -134,7 +134,7 @@ def test_a_correction_of_0_7_0_is_limited_without_a_network(tmp_path: Path, monk
 
 
 def test_a_correction_of_0_7_0_is_deleted_and_the_later_one_stays(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("isomer.editing.workspace.load_sam2", None)
+    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
     project = copy_project("r8/project/cars.isomer.json", tmp_path)
     automatic, first, second = (maps > 127 for maps in read_steps(project))
     add_corrections(project, delete=[1])
@@ -236,7 +236,7 @@ def test_format_1_is_converted_once_and_backed_up_before_a_change(tmp_path: Path
     project = copy_project("r3/project/added.isomer.json", tmp_path)
     original = [project.with_suffix(suffix).read_bytes() for suffix in (".json", ".zip")]
     with open_project(project):
-        monkeypatch.setattr("isomer.pipeline.migration._add_corrections", None)
+        monkeypatch.setattr("isomer.pipeline.storage.migration._add_corrections", None)
     with pytest.warns(UserWarning, match=r"with an earlier Isomer, use added\.format-1\.isomer\.json"):
         add_corrections(project, undo=True)
     assert [(tmp_path / f"added.format-1.isomer.{suffix}").read_bytes() for suffix in ("json", "zip")] == original

@@ -5,9 +5,9 @@ import numpy as np
 from hypothesis import given
 from hypothesis import strategies as st
 
+from isomer.datasets.synthetic.motion import Motion, similarity
+from isomer.datasets.synthetic.scene import Layer, Scene
 from isomer.flow import DISFlow
-from isomer.synthetic.motion import Motion, similarity
-from isomer.synthetic.scene import Layer, Scene
 from isomer.training.augmentation import (
     add_clutter,
     degrade,

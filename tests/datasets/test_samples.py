@@ -9,13 +9,13 @@ import pytest
 import torch
 
 from isomer.datasets.layouts import find_sequences
+from isomer.datasets.synthetic.clip import SceneSource, write_sequence
+from isomer.datasets.synthetic.motion import Motion, similarity
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.errors import InputError
 from isomer.flow import flow_to_image
 from isomer.flow.kitti import write_kitti_flow
 from isomer.media.images.files import write_image
-from isomer.synthetic.clip import SceneSource, write_sequence
-from isomer.synthetic.motion import Motion, similarity
-from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training import samples as samples_module
 from isomer.training.config import DataConfig, OptimizerConfig, TrainConfig
 from isomer.training.samples import TrainingSamples, collate

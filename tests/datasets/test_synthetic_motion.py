@@ -9,13 +9,13 @@ from edge_scene import EdgeScene
 from numpy.typing import NDArray
 
 from isomer.cli.main import main
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.motion import Displacement, Motion, bend, similarity, swing
+from isomer.datasets.synthetic.scene import Layer, Scene
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.flow.kitti import read_kitti_flow
 from isomer.media import open_frames
 from isomer.media.images.files import read_gray, read_image
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.motion import Displacement, Motion, bend, similarity, swing
-from isomer.synthetic.scene import Layer, Scene
-from isomer.synthetic.scene_sampler import SceneSampler
 
 SIZE = (120, 96)
 

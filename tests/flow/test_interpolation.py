@@ -10,6 +10,8 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.clip import SceneSource
 from isomer.flow import DISFlow, select_key_frames
 from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
 from isomer.flow.interpolation import Interpolator, interpolate_frame
@@ -17,8 +19,6 @@ from isomer.flow.warp import warp_backward, warp_flow
 from isomer.media import Frame
 from isomer.metrics import RegionSimilarity
 from isomer.pipeline import Segmenter
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer

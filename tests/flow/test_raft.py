@@ -11,10 +11,10 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError, MissingPackageError
 from isomer.flow import DISFlow, Flow, RAFTFlow, create_flow
 from isomer.media import Frame
-from isomer.synthetic.scene import Scene
 
 Image = NDArray[np.uint8]
 Run = Callable[[Image, Image, int, int], Flow]

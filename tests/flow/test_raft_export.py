@@ -5,7 +5,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from isomer.synthetic.scene import Scene
+from isomer.datasets.synthetic.scene import Scene
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 onnxruntime = pytest.importorskip("onnxruntime")

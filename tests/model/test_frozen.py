@@ -16,8 +16,8 @@ from isomer.model.encoders.frozen import FrozenDinov2  # noqa: E402
 from isomer.model.network import Isomer  # noqa: E402
 from isomer.model.onnx_tensors import read_onnx_tensors  # noqa: E402
 from isomer.model.zoo import create_model  # noqa: E402
-from isomer.networks.dinov2 import Dinov2  # noqa: E402
 from isomer.runtime import Runtime  # noqa: E402
+from isomer.runtime.networks.dinov2 import Dinov2  # noqa: E402
 from isomer.weights import BUNDLED_WEIGHTS  # noqa: E402
 
 
@@ -76,7 +76,7 @@ def test_a_checkpoint_lacks_dinov2_and_restores_the_network(tmp_path: Path) -> N
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["onnx", "openvino", "torch"])
 def test_exported_files_match_pytorch(kind: str, tmp_path: Path) -> None:
-    from isomer.runtime.export import FORMATS, export_network
+    from isomer.runtime.exporting.export import FORMATS, export_network
 
     for package in FORMATS[kind].packages:
         pytest.importorskip(package, reason=f"needs {package}")

@@ -264,7 +264,7 @@ def test_tracking_without_a_selection_keeps_the_probability_maps(
     clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
-    monkeypatch.setattr("isomer.stream.interpolated_frames.keep_main_object", np.copy)
+    monkeypatch.setattr("isomer.pipeline.maps.interpolated_frames.keep_main_object", np.copy)
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map", tracking=0)
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map", tracking=0)
     for frame in open_frames(clip):

@@ -224,7 +224,7 @@ def test_all_commands_refuse_invalid_values_before_any_work(
     def fail_on_work(*_: object, **__: object) -> None:
         raise AssertionError("the work began")
 
-    for work in ("serve.server.serve", "pipeline.Segmenter", "batch.segment_batch", "benchmark.benchmark"):
+    for work in ("serve.server.serve", "pipeline.Segmenter", "batch.segment_batch", "cli.measuring.benchmark"):
         monkeypatch.setattr(f"isomer.{work}", fail_on_work)
     monkeypatch.chdir(tmp_path)
     for command in commands_with_option(name):
@@ -339,7 +339,7 @@ def test_every_numeric_option_has_bounds_and_is_refused_before_any_work(
     """No input exists, so a command that begins its work names that instead of the option."""
     if command in ("export", "prune"):
         pytest.importorskip("torch", reason="needs PyTorch")
-    for work in ("serve.server.serve", "synthetic.clip.write_clip", "benchmark.pipeline.benchmark"):
+    for work in ("serve.server.serve", "datasets.synthetic.clip.write_clip", "cli.measuring.pipeline.benchmark"):
         monkeypatch.setattr(f"isomer.{work}", lambda *_, **__: pytest.fail("the work began"))
     monkeypatch.chdir(tmp_path)
     parser = build_parser(command)

@@ -24,8 +24,8 @@ from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, find_objects, read_results
 from isomer.pipeline.outputs import segment_frames
-from isomer.pipeline.store import Store
-from isomer.results import Results
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.store import Store
 
 LETTERBOX, PILLARBOX = np.s_[24:168, 0:WIDTH], np.s_[0:HEIGHT, 80:240]
 FAST = {"backend": ColorBackend(), "tracking": 0, "detail": 0, "edges": "map"}
@@ -157,8 +157,8 @@ def test_stored_bars_do_not_cut_off_what_is_hidden():
 
 
 def test_large_frames_wait_on_disk_with_their_bars(monkeypatch):
-    monkeypatch.setattr("isomer.stream.loop.LARGE_FRAME", 1000)
-    monkeypatch.setattr("isomer.stream.parking._MIN_SIDE", 64)
+    monkeypatch.setattr("isomer.pipeline.loop.LARGE_FRAME", 1000)
+    monkeypatch.setattr("isomer.pipeline.frames.parking._MIN_SIDE", 64)
     images, truths = draw([LETTERBOX] * 3)
     frames = list(Segmenter(**FAST, size=64)(images))
     assert all(np.array_equal(frame.image, image) for frame, image in zip(frames, images, strict=True))
@@ -193,7 +193,7 @@ def test_stored_maps_keep_their_bars_and_serve_any_box(color_network, tmp_path, 
     clip, outputs = write(tmp_path / "clip", images), {"formats": ["composites"], "background": "blue", "reuse": True}
     segment_video(clip, tmp_path / "first", **outputs)
     with monkeypatch.context() as patch:
-        patch.setattr("isomer.stream.stream.VideoLoop", None)
+        patch.setattr("isomer.pipeline.stream.VideoLoop", None)
         segment_video(clip, tmp_path / "second", untouched=["0,24,50,50"], **outputs)
     expected = read(tmp_path / "first")
     expected[:, 24:74, :50] = np.array(images)[:, 24:74, :50, ::-1]

@@ -7,13 +7,13 @@ from pathlib import Path
 import numpy as np
 import pytest
 
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError
 from isomer.media import open_frames
 from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
 from isomer.pipeline.calibration import _select_evenly, calibration_samples
-from isomer.synthetic.clip import SceneSource, write_clip
-from isomer.synthetic.scene import Scene
 
 
 def test_samples_are_the_network_inputs_of_each_video(network: Isomer, scene: Scene, tmp_path: Path) -> None:

@@ -15,8 +15,8 @@ from isomer.cli.main import main
 from isomer.errors import ArgumentError, InputError
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, read_image, write_image
-from isomer.networks.detector import Detection, Detector, load_detector
 from isomer.objects.geometry import box_around, draw_box
+from isomer.runtime.networks.detector import Detection, Detector, load_detector
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
 MAGENTA = 200, 30, 200

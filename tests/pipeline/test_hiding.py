@@ -12,21 +12,21 @@ from isomer import segment_video
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.images.files import read_image, write_image
-from isomer.networks.detector import Detection, Detector, load_detector
 from isomer.objects.corrections import Correction
 from isomer.objects.geometry import box_around
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline.hidden_objects import HiddenObjects
-from isomer.results import Results
-from isomer.results.history import add_patch, begin_step, commit_steps
-from isomer.results.job import job_results
-from isomer.results.patch import Patch
-from isomer.serve import frame_tasks, tasks
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.history import add_patch, begin_step, commit_steps
+from isomer.pipeline.results.job import job_results
+from isomer.pipeline.results.patch import Patch
+from isomer.runtime.networks.detector import Detection, Detector, load_detector
 from isomer.serve.options import Limits
-from isomer.serve.result_tasks import ResultRequest, write_result
-from isomer.serve.search import needs_search
+from isomer.serve.workers import frame_tasks, tasks
+from isomer.serve.workers.result_tasks import ResultRequest, write_result
+from isomer.serve.workers.search import needs_search
 
 YELLOW, CYAN = (220, 210, 10), (20, 200, 200)
 BOXES = [
@@ -52,7 +52,7 @@ def detect(_, image):
 
 @pytest.fixture(autouse=True)
 def networks(color_network, monkeypatch, tmp_path):
-    monkeypatch.setattr("isomer.stream.stream_networks.create_backend", lambda *_, **__: BlindToYellow())
+    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: BlindToYellow())
     monkeypatch.setattr(Detector, "__init__", lambda *_: None)
     monkeypatch.setattr(Detector, "__call__", detect)
     monkeypatch.chdir(tmp_path)

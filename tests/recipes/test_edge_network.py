@@ -8,7 +8,6 @@ import torch
 from safetensors.torch import load_file
 
 from isomer.media.images.files import write_image
-from isomer.networks.edges import TILE
 from isomer.recipes.edges.hair import add_hair
 from isomer.recipes.edges.network import EdgeNetwork
 from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
@@ -17,6 +16,7 @@ from isomer.recipes.edges.scenes import SIDE, SceneMaker
 from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
+from isomer.runtime.networks.edges import TILE
 from isomer.weights import BUNDLED_WEIGHTS
 
 

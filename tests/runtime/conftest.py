@@ -29,7 +29,7 @@ def convert_once() -> Iterator[None]:
     if find_spec("torch") is None:
         yield
         return
-    from isomer.runtime import conversion, export
+    from isomer.runtime.exporting import conversion, export
 
     def remember(convert: Callable[[conversion.Graph], Any]) -> Callable[[conversion.Graph], Any]:
         converted: dict[object, Any] = {}

@@ -14,14 +14,14 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError
 from isomer.flow import flow_to_image
 from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
 from isomer.runtime import create_backend
-from isomer.runtime.export import export_network
-from isomer.runtime.pytorch import TorchBackend
-from isomer.synthetic.scene import Scene
+from isomer.runtime.backends.pytorch import TorchBackend
+from isomer.runtime.exporting.export import export_network
 
 Image = NDArray[np.uint8]
 
@@ -108,7 +108,7 @@ def test_conversion_is_cached(
 ) -> None:
     first = create_backend(weights, backend_name)(*inputs)
     cache_entries = sorted(cache.iterdir())
-    monkeypatch.setattr("isomer.runtime.conversion.create_graph", None)  # a second conversion would fail
+    monkeypatch.setattr("isomer.runtime.exporting.conversion.create_graph", None)  # a second conversion would fail
     np.testing.assert_array_equal(create_backend(weights, backend_name)(*inputs), first)
     assert sorted(cache.iterdir()) == cache_entries
 

@@ -90,7 +90,7 @@ def test_one_changed_bit_is_found(tmp_path: Path, place: int) -> None:
 
 def test_a_request_outlives_its_stored_network(tmp_path: Path) -> None:
     pytest.importorskip("openvino")
-    from isomer.runtime.openvino_core import compile_model, ov
+    from isomer.runtime.backends.openvino_core import compile_model, ov
 
     weights, inputs = np.arange(2**18, dtype=np.float32), ov.opset13.parameter([2**18], np.float32)
     model, settings = ov.Model([ov.opset13.add(inputs, weights)], [inputs]), {"INFERENCE_PRECISION_HINT": "f32"}

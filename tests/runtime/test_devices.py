@@ -20,12 +20,12 @@ from isomer.batch.worker import BatchWorker
 from isomer.errors import InputError
 from isomer.flow.warp import resize_map
 from isomer.masks import iou
-from isomer.networks.edges import INPUT_CHANNELS
-from isomer.networks.sam2 import SMALL_SIDE, Sam2
 from isomer.pipeline import Segmenter
 from isomer.runtime import Runtime, create_backend, devices, network
 from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.network import load_network
+from isomer.runtime.networks.edges import INPUT_CHANNELS
+from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
 from isomer.runtime.probes import PROBES
 from isomer.runtime.self_test import run_on_device
 from isomer.weights import BUNDLED_WEIGHTS
@@ -78,7 +78,7 @@ def test_a_missing_device_is_refused() -> None:
 def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monkeypatch: Patch) -> None:
     """The stand-in for CUDA is the processor."""
     pytest.importorskip("onnxruntime")
-    from isomer.runtime import onnx, onnx_core
+    from isomer.runtime.backends import onnx, onnx_core
 
     open_session, on_device = onnx_core.open_session, []
 
@@ -97,7 +97,7 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monk
 
 def test_the_device_reaches_the_tracker(all_devices: None, monkeypatch: Patch, color_network: None) -> None:
     runtimes: list[Runtime] = []
-    monkeypatch.setattr("isomer.stream.stream_networks.load_sam2", runtimes.append)
+    monkeypatch.setattr("isomer.pipeline.stream_networks.load_sam2", runtimes.append)
     Segmenter(tracking=448, detail=0, backend="onnx", device="cuda:1")
     assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cuda:1")]
 
@@ -108,7 +108,7 @@ def test_all_parts_of_sam2_run_on_the_device(
 ) -> None:
     """The stand-in for CUDA is the processor, which gets the graphs that a device gets."""
     pytest.importorskip("onnxruntime")
-    from isomer.runtime import onnx_core
+    from isomer.runtime.backends import onnx_core
 
     open_session, on_device = onnx_core.open_session, []
 
@@ -122,7 +122,7 @@ def test_all_parts_of_sam2_run_on_the_device(
         return SimpleNamespace(run=run) if device == "cuda:1" else session
 
     monkeypatch.setattr(onnx_core, "open_session", open_on_processor)
-    monkeypatch.setattr("isomer.networks.sam2.load_network", load_network)  # not those that other tests share
+    monkeypatch.setattr("isomer.runtime.networks.sam2.load_network", load_network)  # not those that other tests share
     sam = Sam2(Runtime("onnx", "cuda:1"))
     (first, labels), *_, (last, truth) = render_boxes(BOXES, 20)
     memory = sam.memorize(sam.encode(first.image, SMALL_SIDE), (labels == 1) - np.float32(0.5))
@@ -145,15 +145,17 @@ def test_full_precision_is_float32_with_amx_too(
     precision: str, expected: str, weights: Path, tmp_path: Path, monkeypatch: Patch
 ) -> None:
     (tmp_path / "cpuinfo").write_text("flags: avx512f amx_bf16")
-    monkeypatch.setattr("isomer.runtime.openvino._CPU_FLAGS", tmp_path / "cpuinfo")
-    monkeypatch.setattr("isomer.runtime.openvino.compile_model", lambda read, shape, device, settings, folder: settings)
+    monkeypatch.setattr("isomer.runtime.backends.openvino._CPU_FLAGS", tmp_path / "cpuinfo")
+    monkeypatch.setattr(
+        "isomer.runtime.backends.openvino.compile_model", lambda read, shape, device, settings, folder: settings
+    )
     backend = create_backend(weights, "openvino", "cpu", precision=precision)
     assert backend.compile(IMAGES.shape)["INFERENCE_PRECISION_HINT"] == expected
 
 
 def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None:
     pytest.importorskip("onnxruntime")
-    from isomer.runtime import onnx_core
+    from isomer.runtime.backends import onnx_core
 
     calls = []
 
@@ -194,7 +196,7 @@ def test_a_failure_of_cuda_is_named_and_leaves_standard_output_empty(
     step: str, cause: str, monkeypatch: Patch, capsys: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture
 ) -> None:
     pytest.importorskip("onnxruntime", minversion="1.23")
-    from isomer.runtime import onnx_core
+    from isomer.runtime.backends import onnx_core
 
     def fail(*_: object) -> None:
         error = native.EPFail if step == "run" else RuntimeError
@@ -278,7 +280,7 @@ def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
 @pytest.mark.parametrize("device", ["directml", "cuda"])
 def test_threads_take_turns_where_a_library_needs_it(device: str, monkeypatch: Patch) -> None:
     pytest.importorskip("onnxruntime")
-    from isomer.runtime import onnx_core
+    from isomer.runtime.backends import onnx_core
 
     is_busy, collisions, output = Lock(), [], sys.stdout
 
@@ -319,7 +321,7 @@ def test_the_norm_of_a_graph_does_not_overflow_in_float16() -> None:
 def test_a_device_compiles_each_shape_once(device: str, monkeypatch: Patch, tmp_path: Path) -> None:
     """The stand-in for the device is the processor."""
     pytest.importorskip("onnxruntime")
-    from isomer.runtime import onnx_core
+    from isomer.runtime.backends import onnx_core
 
     monkeypatch.setitem(onnx_core.PROVIDERS, device, "CPUExecutionProvider")
     monkeypatch.setattr(onnx_core, "_preload_cuda", lambda: "")
@@ -337,7 +339,7 @@ def test_a_device_compiles_each_shape_once(device: str, monkeypatch: Patch, tmp_
 
 def test_auto_passes_over_a_device_that_cannot_allocate(monkeypatch: Patch) -> None:
     torch = pytest.importorskip("torch")
-    from isomer.runtime.pytorch import best_device
+    from isomer.runtime.backends.pytorch import best_device
 
     if best_device() != "cpu":
         pytest.skip("a GPU works here")

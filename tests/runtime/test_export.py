@@ -13,15 +13,16 @@ import torch
 
 from isomer.cli import export as cli_export
 from isomer.cli.main import main
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError
 from isomer.media import open_frames
 from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
-from isomer.runtime import create_backend, export
-from isomer.runtime.export import FORMATS, export_network
-from isomer.runtime.quantization import export_int8
-from isomer.synthetic.clip import SceneSource, write_clip
-from isomer.synthetic.scene import Scene
+from isomer.runtime import create_backend
+from isomer.runtime.exporting import export
+from isomer.runtime.exporting.export import FORMATS, export_network
+from isomer.runtime.exporting.quantization import export_int8
 
 
 @pytest.mark.heavy

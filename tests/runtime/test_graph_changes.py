@@ -16,7 +16,7 @@ from isomer.runtime.ways import list_graphs
 def test_no_rounding_is_left_when_onnx_runtime_divides_a_graph(graph, tmp_path, capfd):
     """It assigns the nodes to devices after its basic optimizations."""
     onnx = pytest.importorskip("onnx")
-    from isomer.runtime.onnx_core import ort
+    from isomer.runtime.backends.onnx_core import ort
 
     model = remove_rounding(graph.path.read_bytes())
     onnx.checker.check_model(model)
@@ -33,8 +33,8 @@ def test_no_rounding_is_left_when_onnx_runtime_divides_a_graph(graph, tmp_path, 
 
 def test_only_limits_that_limit_nothing_are_removed():
     pytest.importorskip("openvino")
-    from isomer.runtime.openvino_core import core, ov
-    from isomer.runtime.openvino_faults import remove_endless_limits
+    from isomer.runtime.backends.openvino_core import core, ov
+    from isomer.runtime.backends.openvino_faults import remove_endless_limits
 
     ops, numbers = ov.opset13, ov.opset13.parameter([3], np.int64)
     limits = ops.minimum(np.int64(2**63 - 1), numbers), ops.minimum(numbers, np.int64(2))
@@ -46,8 +46,8 @@ def test_only_limits_that_limit_nothing_are_removed():
 
 def test_the_conversions_that_fail_on_arm_are_replaced_by_the_same_values():
     pytest.importorskip("openvino")
-    from isomer.runtime.openvino_core import core, ov
-    from isomer.runtime.openvino_faults import avoid_joined_conversions
+    from isomer.runtime.backends.openvino_core import core, ov
+    from isomer.runtime.backends.openvino_faults import avoid_joined_conversions
 
     ops, values = ov.opset13, np.array([-1, 0, 3])
     numbers = ops.parameter([3], np.int64)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from isomer.doctor.networks import check_networks
-from isomer.doctor.result import CheckState
+from isomer.cli.checks.networks import check_networks
+from isomer.cli.checks.result import CheckState
 from isomer.errors import InputError
 from isomer.runtime import Runtime, network, self_test, ways
 from isomer.runtime.network import load_network
@@ -52,7 +52,9 @@ def arm(monkeypatch, tmp_path, load_each_time):
     machine = Machine()
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     monkeypatch.setattr("platform.machine", lambda: "arm64")
-    monkeypatch.setattr("isomer.runtime.openvino_core.ov.Core.get_property", lambda *_: ["FP32", "FP16", "INT8"])
+    monkeypatch.setattr(
+        "isomer.runtime.backends.openvino_core.ov.Core.get_property", lambda *_: ["FP32", "FP16", "INT8"]
+    )
     monkeypatch.setattr(network, "_load_in_openvino", machine.load)
     monkeypatch.setattr(network, "_load_in_onnxruntime", machine.load)
     monkeypatch.setattr(self_test, "take_samples", lambda outputs: outputs)

@@ -28,7 +28,7 @@ def test_telemetry_is_off_before_onnx_runtime_starts(tmp_path: Path) -> None:
         "seen = [os.environ.get('ORT_DISABLE_TELEMETRY')]\n"
         "def disable_telemetry_events(): seen.append('disabled')\n"
     )
-    run("from isomer.runtime.onnx_core import ort; assert ort.seen == ['1', 'disabled'], ort.seen", tmp_path)
+    run("from isomer.runtime.backends.onnx_core import ort; assert ort.seen == ['1', 'disabled'], ort.seen", tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -37,8 +37,8 @@ def test_telemetry_is_off_before_onnx_runtime_starts(tmp_path: Path) -> None:
         ("openvino", "from isomer.runtime import create_backend; create_backend('isomer_dinov2', 'openvino')"),
         pytest.param(
             "nncf",
-            "import numpy as np; from isomer.runtime.openvino_core import ov; import openvino.opset13 as ops\n"
-            "from isomer.runtime.quantization import quantize\n"
+            "import numpy as np; from isomer.runtime.backends.openvino_core import ov; import openvino.opset13 as ops\n"
+            "from isomer.runtime.exporting.quantization import quantize\n"
             "x = ops.parameter([1, 4], np.float32, name='x')\n"
             "model = ov.Model(ops.matmul(x, np.eye(4, dtype=np.float32), False, False), [x])\n"
             "quantize(model, [{'x': np.ones((1, 4), np.float32)}], [])",

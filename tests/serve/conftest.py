@@ -11,7 +11,7 @@ from stand_ins import Selector, open_color_session, segment_bright
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
-from isomer.serve.tasks import segment
+from isomer.serve.workers.tasks import segment
 
 if TYPE_CHECKING:
     from serving import Start, TestClient
@@ -32,7 +32,9 @@ def quick_workers(pytestconfig: pytest.Config) -> Iterator[None]:
             context = multiprocessing.get_context("forkserver")
             patch.chdir(pytestconfig.rootpath)  # elsewhere, the module would silently not be found
             context.set_forkserver_preload(["tests.serve.preloaded"])
-            patch.setattr("isomer.serve.worker_process.multiprocessing", SimpleNamespace(get_context=lambda _: context))
+            patch.setattr(
+                "isomer.serve.workers.worker_process.multiprocessing", SimpleNamespace(get_context=lambda _: context)
+            )
         yield
 
 

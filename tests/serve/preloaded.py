@@ -11,7 +11,7 @@ from isomer.objects.color_histogram import quantize_colors
 from isomer.runtime.devices import has_gpu_driver
 
 with suppress(ImportError):
-    import isomer.runtime.integer_matrices  # noqa: F401
+    import isomer.runtime.backends.integer_matrices  # noqa: F401
 
 has_gpu_driver()
 quantize_colors(np.zeros((1, 1, 3), np.uint8), (1, 1))  # OpenCV builds its tables; one pixel starts no threads

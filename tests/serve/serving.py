@@ -25,8 +25,8 @@ try:
     from fastapi.testclient import TestClient
     from starlette.types import ASGIApp
 
+    from isomer.serve.access.connection import create_config
     from isomer.serve.app import create_app
-    from isomer.serve.connection import create_config
     from isomer.serve.job_queue import JobQueue
 except (ImportError, RuntimeError) as error:  # the test client raises the latter
     pytest.skip(f"the extra `serve` is not installed: {error}", allow_module_level=True)

@@ -15,9 +15,6 @@ from color_sam import ColorSam
 from numpy.typing import NDArray
 
 from isomer import Session
-from isomer.editing import workspace
-from isomer.editing.painting import is_painted, read_painted
-from isomer.editing.spreading import list_range
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
 from isomer.masks import Mask
@@ -25,21 +22,24 @@ from isomer.media import Frame
 from isomer.media.bars import mark_bars
 from isomer.media.labels import extend_labels, resize_labels
 from isomer.objects.corrections import Correction
+from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
-from isomer.pipeline import store
-from isomer.pipeline.store import open_session
-from isomer.results import Results, Step
-from isomer.results.history import begin_step, commit_steps
-from isomer.results.job import job_results
-from isomer.results.patch import Patch
-from isomer.serve import tasks
+from isomer.pipeline.editing import workspace
+from isomer.pipeline.editing.painting import is_painted, read_painted
+from isomer.pipeline.editing.spreading import list_range
+from isomer.pipeline.loop import MapTask
+from isomer.pipeline.results import Results, Step
+from isomer.pipeline.results.history import begin_step, commit_steps
+from isomer.pipeline.results.job import job_results
+from isomer.pipeline.results.patch import Patch
+from isomer.pipeline.storage import store
+from isomer.pipeline.storage.store import open_session
 from isomer.serve.options import Limits
-from isomer.serve.result_tasks import ResultRequest, write_result
-from isomer.serve.tasks import JobFields
-from isomer.serve.worker_process import Report
-from isomer.stream.frame_maps import FrameMaps
-from isomer.stream.loop import MapTask
+from isomer.serve.workers import tasks
+from isomer.serve.workers.result_tasks import ResultRequest, write_result
+from isomer.serve.workers.tasks import JobFields
+from isomer.serve.workers.worker_process import Report
 
 Values = NDArray[np.uint8]
 

@@ -25,7 +25,7 @@ from browsing import (
 from restarting import Server
 from serving import encode, encode_images, two_squares
 
-from isomer.serve.tokens import add_token
+from isomer.serve.access.tokens import add_token
 
 WHITE, BLACK = [255, 255, 255], [0, 0, 0]
 
@@ -80,7 +80,7 @@ def test_without_the_server_a_click_is_refused_and_a_choice_waits(browser: Any, 
 
 
 def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: Path, monkeypatch: Any) -> None:
-    from isomer.serve import tasks
+    from isomer.serve.workers import tasks
 
     monkeypatch.setattr(tasks, "check", stand_ins.checking_when_released)
     with Server(tmp_path / "jobs") as server:

@@ -15,8 +15,8 @@ from serving import (
     wait,
 )
 
+from isomer.serve.access.guard import HTTPException, RateLimit
 from isomer.serve.app import PAGE
-from isomer.serve.guard import HTTPException, RateLimit
 
 
 def test_the_api_and_metrics_need_the_token(start: Start, clip: Path) -> None:

@@ -20,9 +20,11 @@ from serving import JobQueue, job_folders, serve_app, serve_queue, submit, unzip
 from starlette.types import Receive, Scope, Send
 
 from isomer.options import VideoOptions
-from isomer.serve import connection, job_routes, result_tasks
+from isomer.serve.access import connection
 from isomer.serve.jobs import Job, JobState
 from isomer.serve.options import Limits
+from isomer.serve.routes import job_routes
+from isomer.serve.workers import result_tasks
 
 
 def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> None:

@@ -29,13 +29,13 @@ from serving import (
 
 from isomer.media.images.files import encode_image
 from isomer.pipeline import segment_video
-from isomer.pipeline.store import open_session
-from isomer.results import Results
-from isomer.results.job import job_results
-from isomer.results.project import read_project
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.job import job_results
+from isomer.pipeline.results.project import read_project
+from isomer.pipeline.storage.store import open_session
 from isomer.serve import editor
-from isomer.serve.corrections import CorrectionRequest
 from isomer.serve.jobs import SCRATCH
+from isomer.serve.routes.corrections import CorrectionRequest
 
 LENGTH, FRAME = 16, 13
 POINT = 72 / 96, 32 / 64  # center of the square in that frame

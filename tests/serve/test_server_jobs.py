@@ -26,8 +26,9 @@ from serving import (
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.options import VideoOptions
-from isomer.serve import server, tasks
+from isomer.serve import server
 from isomer.serve.options import Limits, ServerOptions
+from isomer.serve.workers import tasks
 
 
 def test_a_full_queue_refuses_uploads_with_429(start: Start, clip: Path) -> None:
@@ -79,7 +80,7 @@ def test_a_frame_that_takes_too_long_names_its_own_limit(
     client = start(stand_ins.segment_bright)
     job = wait(client, submit(client, clip))
     clock = itertools.count(step=10**6)
-    monkeypatch.setattr("isomer.serve.worker_process.time", SimpleNamespace(monotonic=lambda: next(clock)))
+    monkeypatch.setattr("isomer.serve.workers.worker_process.time", SimpleNamespace(monotonic=lambda: next(clock)))
     assert "300 s (--upload-seconds of the server)" in client.get(f"/v1/jobs/{job['id']}/cutout/0").json()["detail"]
 
 

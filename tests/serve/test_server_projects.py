@@ -13,7 +13,7 @@ from serving import Start, as_files, encode, encode_images, gray, job_folders, m
 
 from isomer import segment_video
 from isomer.pipeline import open_project
-from isomer.results.project import read_project
+from isomer.pipeline.results.project import read_project
 
 CLICK = {"frame": 1, "remove": [[0.79, 0.36]]}  # on the right square
 

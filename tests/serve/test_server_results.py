@@ -36,16 +36,16 @@ from serving import (
 )
 
 from isomer.media import RenderOptions, SegmentedFrame, open_frames
+from isomer.media.drawing import rendering
 from isomer.media.images.files import encode_image
-from isomer.media.writing import rendering
 from isomer.media.writing.fonts import DEFAULT_FONT
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects, segment_video
+from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.runtime import Runtime
-from isomer.serve import frame_tasks
 from isomer.serve.jobs import Job
 from isomer.serve.options import Limits
-from isomer.stream.edge_refiner import EdgeRefiner
+from isomer.serve.workers import frame_tasks
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ from serving import (
     wait,
 )
 
-from isomer.serve import result_tasks
+from isomer.serve.workers import result_tasks
 
 
 def test_small_uploads_fit_into_a_small_storage(start: Start, clip: Path) -> None:
@@ -61,7 +61,7 @@ def test_a_full_disk_is_reported_for_uploads_results_and_jobs(
 
     full_disk_error = {"detail": "the storage is full; remove a video, or wait until old ones expire"}
     for name, stand_in in (
-        ("job_routes.receive_form", write_to_full_disk),
+        ("routes.job_routes.receive_form", write_to_full_disk),
         ("job_store.JobStore.save", stand_ins.fail_with_full_disk),
     ):
         with monkeypatch.context() as patch:

@@ -8,9 +8,9 @@ import pytest
 import yaml
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.clip import SceneSource, write_sequence
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.media.images.files import write_image
-from isomer.synthetic.clip import SceneSource, write_sequence
-from isomer.synthetic.scene_sampler import SceneSampler
 
 
 def texture(rng: np.random.Generator, height: int, width: int) -> NDArray[np.uint8]:

@@ -8,13 +8,13 @@ import cv2
 import numpy as np
 import pytest
 
+from isomer.datasets.synthetic import composer
+from isomer.datasets.synthetic.animation import choose_moving, render_next_frame
+from isomer.datasets.synthetic.composer import compose, compose_still
+from isomer.datasets.synthetic.photographs import Photographs
+from isomer.datasets.synthetic.props import find_hands
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.media.images.files import write_image
-from isomer.synthetic import composer
-from isomer.synthetic.animation import choose_moving, render_next_frame
-from isomer.synthetic.composer import compose, compose_still
-from isomer.synthetic.photographs import Photographs
-from isomer.synthetic.props import find_hands
-from isomer.synthetic.scene_sampler import SceneSampler
 
 SIZE, WALL, SHIRT, SKIN = (128, 128), (90, 90, 90), (20, 40, 200), (200, 150, 120)
 

@@ -10,13 +10,13 @@ import pytest
 from numpy.typing import NDArray
 
 from isomer.datasets.label_table import read_label_table
+from isomer.datasets.synthetic.car_scene import draw_scene
+from isomer.datasets.synthetic.clip import SceneSource, write_clip
+from isomer.datasets.synthetic.cutout_images import CutoutFolder
 from isomer.errors import InputError
 from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.media.images.files import write_image
-from isomer.networks.detector import Detection
-from isomer.networks.dinov2 import Dinov2
-from isomer.networks.sam2 import Sam2
 from isomer.recipes import label_clips
 from isomer.recipes.labels import labeller
 from isomer.recipes.labels.labeller import Label, Labeller, close_holes, join, remove_specks
@@ -29,9 +29,9 @@ from isomer.recipes.labels.subject import (
     select_main_things,
 )
 from isomer.recipes.labels.teacher import Teacher
-from isomer.synthetic.car_scene import draw_scene
-from isomer.synthetic.clip import SceneSource, write_clip
-from isomer.synthetic.cutout_images import CutoutFolder
+from isomer.runtime.networks.detector import Detection
+from isomer.runtime.networks.dinov2 import Dinov2
+from isomer.runtime.networks.sam2 import Sam2
 
 
 def detect(name: str, left: int, top: int, right: int, bottom: int) -> DetectedThing:

@@ -13,9 +13,9 @@ import torch
 from numpy.typing import NDArray
 from safetensors.torch import load_file
 
+from isomer.datasets.synthetic.animation import render_next_frame, select_main_objects
+from isomer.datasets.synthetic.composition import Composition, Kind, Sprite
 from isomer.errors import InputError
-from isomer.synthetic.animation import render_next_frame, select_main_objects
-from isomer.synthetic.composition import Composition, Kind, Sprite
 from isomer.training import features
 from isomer.training.build import build_samples
 from isomer.training.config import load_config

@@ -9,9 +9,9 @@ from isomer.batch.inputs import Video
 from isomer.batch.shards import MIN_SHARD
 from isomer.errors import ArgumentError, suggestion
 from isomer.media import OUTPUT_FORMATS
+from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import check_layers
-from isomer.media.writing.rendering import RenderOptions
 from isomer.options import VideoOptions
 from isomer.options.option_group import OptionGroup, option
 from isomer.options.output_settings import output_settings

@@ -22,7 +22,7 @@ from isomer.errors import InputError, how_to_install, require
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.formats import refuse_foreign, warn_unused_options
 from isomer.options.output_settings import has_removed_model, resume_options
-from isomer.pipeline.inputs import fingerprint_model, fingerprint_program, list_layer_files
+from isomer.pipeline.storage.inputs import fingerprint_model, fingerprint_program, list_layer_files
 from isomer.system.files import lock_folder, remove_partial_files
 from isomer.system.fingerprint import fingerprint
 from isomer.system.recorded_warnings import record_warnings

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.key_frames import MAX_KEY_DISTANCE, MAX_STEP
-from isomer.stream.tracked_frames import RESTART_INTERVAL
+from isomer.objects.tracking.tracked_frames import RESTART_INTERVAL
 
 MIN_SHARD = 24
 """Fewest frames of a shard that users can ask for."""

@@ -19,22 +19,22 @@ from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS, FrameSource, OutputFormat, open_frames
+from isomer.media.drawing.cover import describe_check
 from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
-from isomer.media.writing.cover import describe_check
 from isomer.media.writing.frames import FrameCount
+from isomer.objects.frame_maps import Beginnings, FrameMaps
 from isomer.pipeline import identify_objects, read_results, write_outputs
 from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.late_objects import trace_back
+from isomer.pipeline.loop import MapTask
 from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
-from isomer.pipeline.reuse import compute_key
-from isomer.pipeline.store import append_maps, continue_task, load_stream
-from isomer.pipeline.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
-from isomer.results import Results
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.reuse import compute_key
+from isomer.pipeline.storage.store import append_maps, continue_task, load_stream
+from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.runtime import Runtime
-from isomer.stream.frame_maps import Beginnings, FrameMaps
-from isomer.stream.loop import MapTask
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.system.recorded_warnings import capture_warnings
 

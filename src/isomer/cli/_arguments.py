@@ -296,7 +296,7 @@ def print_next_step(arguments: argparse.Namespace, text: str, *command: object) 
 
 def print_frames_to_check(arguments: argparse.Namespace, indices: Sequence[int] | None) -> None:
     """Name the frames that deserve a look, if a run has hidden objects."""
-    from isomer.media.writing.cover import describe_check
+    from isomer.media.drawing.cover import describe_check
 
     if indices:
         print_next_step(arguments, describe_check(indices))

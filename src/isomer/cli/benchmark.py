@@ -22,7 +22,7 @@ from isomer.options.option_group import get_options
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    from isomer.benchmark import BenchmarkOptions
+    from isomer.cli.measuring import BenchmarkOptions
 
     parser.add_argument(
         "--video", type=Path, metavar="VIDEO", help="video to measure (default: a rendered one, 854x480)"
@@ -48,8 +48,8 @@ def run(arguments: argparse.Namespace) -> int:
     """Measure, print the result, and save the chart."""
     import tempfile
 
-    from isomer.benchmark import BenchmarkOptions, benchmark, machine
-    from isomer.benchmark.plot import plot_stages
+    from isomer.cli.measuring import BenchmarkOptions, benchmark, machine
+    from isomer.cli.measuring.plot import plot_stages
     from isomer.system.files import atomic_path
 
     benchmark_options = parse_options(BenchmarkOptions, arguments)
@@ -94,8 +94,8 @@ def _overrides(pairs: list[str]) -> dict[str, Any]:
 def _rendered(folder: Path, frames: int) -> Path:
     import numpy as np
 
-    from isomer.synthetic.car_scene import draw_scene
-    from isomer.synthetic.clip import SceneSource, write_clip
+    from isomer.datasets.synthetic.car_scene import draw_scene
+    from isomer.datasets.synthetic.clip import SceneSource, write_clip
 
     write_clip(SceneSource(draw_scene(np.random.default_rng(0)), frames), folder / "clip.mp4")
     return folder / "clip.mp4"

@@ -51,7 +51,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.errors import InputError
     from isomer.media.convert import convert_masks
     from isomer.pipeline.projects import create_project_from_masks
-    from isomer.results.project import is_project
+    from isomer.pipeline.results.project import is_project
 
     out = arguments.out
     if is_project(arguments.input):

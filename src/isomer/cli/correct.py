@@ -28,7 +28,7 @@ from isomer.system.progress import show_progress
 
 if TYPE_CHECKING:
     from isomer.objects.corrections import Correction
-    from isomer.results.project import Project
+    from isomer.pipeline.results.project import Project
 
 _MARKS = "add", "remove", "box", "mask", "redraw"  # the options that make new corrections
 
@@ -74,7 +74,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.images.files import check_image_suffix, write_image
     from isomer.pipeline import open_project
     from isomer.pipeline.correction_sheet import draw_correction_sheet
-    from isomer.results.project import lock_project
+    from isomer.pipeline.results.project import lock_project
 
     options = VideoOptions.from_dict(vars(arguments) | {"start": None, "end": None})  # these two limit corrections
     path = _find_project(arguments)
@@ -110,7 +110,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def _find_project(arguments: argparse.Namespace) -> Path:
-    from isomer.results.project import is_project, project_beside
+    from isomer.pipeline.results.project import is_project, project_beside
 
     path = local_path(arguments.project)
     return path if is_project(path) or path.suffix == ".json" else project_beside(path)
@@ -119,7 +119,7 @@ def _find_project(arguments: argparse.Namespace) -> Path:
 def _read_or_create(arguments: argparse.Namespace, path: Path, options: VideoOptions) -> Project:
     """Return the project at a path. If the input is a video that has none yet, it is segmented first."""
     from isomer.pipeline import find_objects
-    from isomer.results.project import find_video, read_project
+    from isomer.pipeline.results.project import find_video, read_project
 
     video = local_path(arguments.project)
     if video == path:
@@ -141,10 +141,10 @@ def _has_marks(arguments: argparse.Namespace) -> bool:
 
 def _change(arguments: argparse.Namespace, path: Path, project: Project, options: VideoOptions) -> int:
     """Change the corrections of a project; return how many at the end of its list are new or have a new range."""
-    from isomer.editing.correction_parser import apply_limits, parse_corrections, parse_limits
     from isomer.media import open_frames
+    from isomer.objects.correction_parser import apply_limits, parse_corrections, parse_limits
     from isomer.pipeline import add_corrections
-    from isomer.results.project import find_video
+    from isomer.pipeline.results.project import find_video
 
     source = open_frames(find_video(path, project), options.max_pixels, fps=project.options.fps)
     limits = parse_limits(project.frame_times, source, start=arguments.start, end=arguments.end)
@@ -173,7 +173,7 @@ def _change(arguments: argparse.Namespace, path: Path, project: Project, options
 def _list_corrections(path: Path, options: VideoOptions) -> list[dict[str, Any]]:
     """Return the corrections of a project as `--json` prints them."""
     from isomer.pipeline import open_project
-    from isomer.results.history import list_changed_frames
+    from isomer.pipeline.results.history import list_changed_frames
 
     with open_project(path, options) as opened:
         results, size = opened.results, opened.project.size

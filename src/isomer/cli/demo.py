@@ -15,10 +15,10 @@ from pathlib import Path
 
 from isomer.cli._arguments import add_options, add_server_options, parse_options
 from isomer.options import VideoOptions
+from isomer.serve.access.tokens import read_token
 from isomer.serve.data_folder import find_data_folder
 from isomer.serve.options import Limits, ServerOptions
 from isomer.serve.ports import DEMO_PORT, choose_port
-from isomer.serve.tokens import read_token
 
 _WEEK = 604_800
 _STORAGE_MIB = 100 * 1024

@@ -13,7 +13,7 @@ import textwrap
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from isomer.doctor import CheckResult
+    from isomer.cli.checks import CheckResult
 
 _WIDTH = 100  # characters in a line of the report
 _STATES = {"absent": "missing", "wrong": "failed"}  # printed states whose JSON values have other names
@@ -27,7 +27,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Print the result of each check, or all of them as JSON."""
     import isomer
-    from isomer.doctor import CheckState, run_checks
+    from isomer.cli.checks import CheckState, run_checks
     from isomer.runtime.machine import processor
 
     system = {

@@ -14,7 +14,7 @@ from pathlib import Path
 from isomer.cli._arguments import add_max_pixels, max_pixels_of, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 
-# Those of `isomer.runtime.export.FORMATS`, which needs PyTorch to import, and `package`.
+# Those of `isomer.runtime.exporting.export.FORMATS`, which needs PyTorch to import, and `package`.
 _SUFFIXES = {"onnx": ".onnx", "openvino": ".xml", "torch": ".pt2", "package": ".onnx"}
 _SECOND_FILES = {"openvino": ".bin", "package": ".safetensors"}
 
@@ -55,7 +55,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.writing.own_files import find_other_file
     from isomer.model.weights import find_checkpoint
     from isomer.model.zoo import create_model
-    from isomer.runtime.export import export_network, export_package
+    from isomer.runtime.exporting.export import export_network, export_package
 
     max_pixels = max_pixels_of(arguments)
     if arguments.raw and arguments.format == "package":
@@ -77,7 +77,7 @@ def run(arguments: argparse.Namespace) -> int:
     network = create_model(arguments.model)
     if arguments.int8:
         from isomer.pipeline.calibration import calibration_samples
-        from isomer.runtime.quantization import export_int8
+        from isomer.runtime.exporting.quantization import export_int8
 
         samples = calibration_samples(network, arguments.int8, max_pixels)
         frames, mean, similarity = export_int8(network, out, samples)

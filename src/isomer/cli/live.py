@@ -31,7 +31,7 @@ from isomer.serve.ports import LIVE_PORT, choose_port
 from isomer.system.progress import show_progress
 
 if TYPE_CHECKING:
-    from isomer.media.reading.live import LiveSource
+    from isomer.media.streams.live import LiveSource
     from isomer.serve.live_page import LivePage
 
 PIPES = ("source", "out")
@@ -74,8 +74,8 @@ def run(arguments: argparse.Namespace) -> int:
 
     from isomer.media import RenderOptions, find_format, open_outputs, output_paths
     from isomer.media.bars import report_bars
-    from isomer.media.reading.live import open_live
     from isomer.media.reading.pipe import open_pipe
+    from isomer.media.streams.live import open_live
     from isomer.media.writing.format_choice import choose_formats
     from isomer.media.writing.formats import find_existing
     from isomer.media.writing.frames import list_frames_to_check

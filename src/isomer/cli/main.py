@@ -1,4 +1,4 @@
-"""The `isomer` command; each module of this folder without an underscore is one of its commands."""
+"""The `isomer` command; each file of this folder without an underscore is one of its commands."""
 
 from __future__ import annotations
 
@@ -317,7 +317,7 @@ def _check_address_space() -> None:
 
 def _warn_of_opencv() -> None:
     """Warn of a broken OpenCV, whose own errors do not tell the cause."""
-    from isomer.doctor.installation import check_opencv
+    from isomer.cli.checks.installation import check_opencv
 
     if problem := check_opencv():
         warnings.warn(f"{problem}; run isomer doctor", stacklevel=1)

@@ -40,7 +40,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Find the objects and print a table of them."""
     from isomer.pipeline import find_objects
-    from isomer.results.project import is_project
+    from isomer.pipeline.results.project import is_project
 
     options = parse_options(VideoOptions, arguments)
     confirm_overwrite(arguments, arguments.out, arguments.sheet)

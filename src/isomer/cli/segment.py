@@ -80,7 +80,7 @@ def run(arguments: argparse.Namespace) -> int:
 def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Print what helps most against wrong masks, of the options that this run allows and has not used."""
     from isomer.media.reading.pipe import is_input_pipe
-    from isomer.results.project import is_project, read_project
+    from isomer.pipeline.results.project import is_project, read_project
 
     if options.hiding and is_project(arguments.input):
         options = read_project(arguments.input).completed(options)  # it may select objects

@@ -12,8 +12,8 @@ from pathlib import Path
 
 from isomer.cli._arguments import add_options, add_server_options, parse_options
 from isomer.options import VideoOptions
+from isomer.serve.access.tokens import read_token
 from isomer.serve.options import Limits, ServerOptions
-from isomer.serve.tokens import read_token
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -32,10 +32,10 @@ def run(arguments: argparse.Namespace) -> int:
     """Render the videos."""
     import numpy as np
 
+    from isomer.datasets.synthetic.car_scene import draw_scene
+    from isomer.datasets.synthetic.clip import SceneSource, find_other_frame, write_clip, write_sequence
+    from isomer.datasets.synthetic.scene_sampler import SceneSampler
     from isomer.media.writing.formats import refuse_foreign
-    from isomer.synthetic.car_scene import draw_scene
-    from isomer.synthetic.clip import SceneSource, find_other_frame, write_clip, write_sequence
-    from isomer.synthetic.scene_sampler import SceneSampler
     from isomer.system.progress import Progress
 
     size = _size(arguments.size)

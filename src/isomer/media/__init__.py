@@ -1,5 +1,6 @@
 """Videos and image folders in as a lazy stream of RGB frames; masks, overlays and cut-outs out."""
 
+from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.frame import Frame, FrameSource
 from isomer.media.labels import LabelMap
 from isomer.media.reading.source import open_frames
@@ -14,7 +15,6 @@ from isomer.media.writing.formats import (
     open_outputs,
     output_paths,
 )
-from isomer.media.writing.rendering import RenderOptions
 
 __all__ = [
     "OUTPUT_FORMATS",

@@ -13,11 +13,11 @@ from isomer.media.annotations.mask_sequences import ImageMasks
 from isomer.media.annotations.pairing import pair_with_video, trim_to_masks
 from isomer.media.annotations.source import open_masks
 from isomer.media.bars import mark_bars
+from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import find_existing, find_format, output_paths, warn_unused_options
 from isomer.media.writing.frames import warn_if_empty, write_all
-from isomer.media.writing.rendering import RenderOptions
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.keywords import LayerKeywords, read_keywords, show_keywords
 from isomer.options.option_group import is_given

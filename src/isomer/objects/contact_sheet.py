@@ -9,8 +9,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media import Frame
+from isomer.media.drawing.overlay import draw_rgb, tint_objects
 from isomer.media.images.files import DAVIS_PALETTE
-from isomer.media.writing.overlay import draw_rgb, tint_objects
 from isomer.objects.tracked_object import TrackedObject
 from isomer.objects.video_objects import VideoObjects, upsample_labels
 

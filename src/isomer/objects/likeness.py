@@ -15,8 +15,8 @@ from numpy.typing import NDArray
 
 from isomer.masks import Mask, find_window
 from isomer.media.images.resize import resize_image
-from isomer.networks.dinov2 import PATCH, Dinov2
 from isomer.runtime import Runtime
+from isomer.runtime.networks.dinov2 import PATCH, Dinov2
 
 LIKELY, CERTAIN = 0.66, 0.78
 """Likeness from which on two views probably show one object, and from which on they surely do."""

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
+from isomer.flow.network_input import NetworkInput
 from isomer.media import open_frames
 from isomer.options import SegmenterOptions, VideoOptions
-from isomer.stream.network_input import NetworkInput
-from isomer.stream.stream import Stream
+from isomer.pipeline.stream import Stream
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer

@@ -6,12 +6,11 @@ from collections.abc import Iterable
 from functools import partial
 from itertools import starmap
 
-from isomer.editing.shots import list_shots, read_images
 from isomer.flow.shot import Shot
 from isomer.masks import Window
 from isomer.media import Frame
 from isomer.media.bars import mark_bars
-from isomer.networks.detector import load_detector
+from isomer.objects.cropping import CroppedFrame, crop_frames
 from isomer.objects.detection.choice import Choice, Wish, choose
 from isomer.objects.detection.detected_objects import DetectedObject, link_sightings
 from isomer.objects.detection.sightings import detect_in_frame, is_named_again, sample_positions, search_closely
@@ -20,9 +19,10 @@ from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.options.object_names import find_name
 from isomer.options.object_selector import list_names
+from isomer.pipeline.editing.shots import list_shots, read_images
+from isomer.pipeline.frames.checked_frames import CheckedFrames, validate_frames
 from isomer.runtime import Runtime
-from isomer.stream.checked_frames import CheckedFrames, validate_frames
-from isomer.stream.cropping import CroppedFrame, crop_frames
+from isomer.runtime.networks.detector import load_detector
 from isomer.system.steps import SEARCHING, advance
 
 _SAMPLING = {"fast": (TRACKING.look_ahead, 1)}  # from further away, the tracker could not trace an object back

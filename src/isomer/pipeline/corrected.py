@@ -16,10 +16,10 @@ from isomer.options import VideoOptions
 from isomer.pipeline.outputs import read_results, write_outputs
 from isomer.pipeline.points import Location
 from isomer.pipeline.projects import apply_corrections, check_options, open_project, write_project
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.project import find_video, has_corrections, project_beside, read_project
+from isomer.pipeline.results.project_video import is_same_video
 from isomer.pipeline.selection import open_selection
-from isomer.results import Results
-from isomer.results.project import find_video, has_corrections, project_beside, read_project
-from isomer.results.project_video import is_same_video
 
 _log = logging.getLogger(__name__)
 

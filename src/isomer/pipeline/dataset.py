@@ -20,9 +20,9 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import write_frames
 from isomer.options import VideoOptions
 from isomer.options.output_settings import binding_settings
-from isomer.pipeline.inputs import fingerprint_frames, fingerprint_program
 from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.segmenter import Segmenter
+from isomer.pipeline.storage.inputs import fingerprint_frames, fingerprint_program
 from isomer.system.files import FileTransaction, atomic_path
 from isomer.system.stored_formats import PREDICTIONS
 

@@ -25,8 +25,8 @@ from isomer.objects.carried_things import CarriedThings
 from isomer.objects.geometry import coverage
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, list_names, parse_selector
-from isomer.pipeline.store import Store
-from isomer.results import Results
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.store import Store
 
 _MIN_OVERLAP = 0.5  # fraction of an object of the search that has to lie on objects of the results to be one of these
 _MIN_PEER = 0.5  # area of a further person within one shown object, as a fraction of the largest; a child has less

@@ -8,8 +8,6 @@ from functools import partial
 import cv2
 import numpy as np
 
-from isomer.editing.object_tracker import WholeObjectTracker
-from isomer.editing.shots import read_images
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import WHOLE, Probability, Window, probability_from_uint8, probability_to_uint8
@@ -17,16 +15,18 @@ from isomer.media import Frame
 from isomer.media.images.decoded import Image
 from isomer.media.images.resize import downscale
 from isomer.media.labels import resize_labels
-from isomer.networks.sam2 import load_sam2
+from isomer.objects.cropping import find_part
+from isomer.objects.frame_maps import Beginnings, LateObject
 from isomer.objects.geometry import coverage
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
-from isomer.results import Results
+from isomer.pipeline.editing.object_tracker import WholeObjectTracker
+from isomer.pipeline.editing.shots import read_images
+from isomer.pipeline.frames.checked_frames import CheckedFrames
+from isomer.pipeline.results import Results
 from isomer.runtime import Runtime
-from isomer.stream.checked_frames import CheckedFrames
-from isomer.stream.cropping import find_part
-from isomer.stream.frame_maps import Beginnings, LateObject
+from isomer.runtime.networks.sam2 import load_sam2
 
 _HAIR_REACH = 2  # pixels of a map of hair over which an object's own values spread beyond its outline
 

@@ -16,11 +16,11 @@ from isomer.objects.contact_sheet import contact_sheet
 from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
 from isomer.pipeline.corrected import correct_other_results, find_corrected, has_requested_masks
-from isomer.pipeline.inputs import fingerprint_model, list_own_model_files
 from isomer.pipeline.projects import keeps_corrections, open_project, refuse_other_results
-from isomer.pipeline.store import create_results
-from isomer.results import Results
-from isomer.results.project import SUFFIX, is_project, lock_project, read_project, save_project
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.project import SUFFIX, is_project, lock_project, read_project, save_project
+from isomer.pipeline.storage.inputs import fingerprint_model, list_own_model_files
+from isomer.pipeline.storage.store import create_results
 from isomer.system.progress import show_progress
 
 

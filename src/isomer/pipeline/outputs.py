@@ -15,27 +15,27 @@ from typing import TypeVar
 from isomer.errors import ArgumentWarning
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame
+from isomer.media.drawing.cover import mark_shown
 from isomer.media.frame import read_frames
 from isomer.media.labels import object_ids
 from isomer.media.reading.pipe import is_input_pipe
-from isomer.media.writing.cover import mark_shown
 from isomer.media.writing.frames import FrameCount, warn_if_empty, write_all
 from isomer.media.writing.pipe import is_output_pipe
 from isomer.objects.tracked_object import LazyMaps, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
+from isomer.pipeline.edges.edge_refiner import EdgeRefiner
+from isomer.pipeline.edges.patched_edges import PatchedEdges
 from isomer.pipeline.hidden_objects import HiddenObjects, add_search, warn_if_nothing_hidden
-from isomer.pipeline.patched_edges import PatchedEdges
+from isomer.pipeline.loop import MapTask
 from isomer.pipeline.points import Location
+from isomer.pipeline.results import Results
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
-from isomer.pipeline.store import LateObjectError, Store, load_stream, plan_segmenting
-from isomer.pipeline.stored_edges import StoredEdges
-from isomer.results import Results
+from isomer.pipeline.storage.store import LateObjectError, Store, load_stream, plan_segmenting
+from isomer.pipeline.storage.stored_edges import StoredEdges
+from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
-from isomer.stream.edge_refiner import EdgeRefiner
-from isomer.stream.loop import MapTask
-from isomer.stream.stream import Stream
 from isomer.system.prefetch import prefetch
 from isomer.system.progress import show_progress
 from isomer.system.steps import REFINING, SEGMENTING, count_items, plan_frames

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
-from isomer.editing.session import Session
 from isomer.errors import ArgumentError
 from isomer.flow.cuts import split_into_shots
 from isomer.media import Frame, FrameSource
@@ -17,9 +16,10 @@ from isomer.objects.tracking.named import ChosenPoint
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
+from isomer.pipeline.editing.session import Session
 from isomer.pipeline.hidden_objects import lacks_search
-from isomer.pipeline.store import finish_tracking, open_session
-from isomer.results import Results
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.store import finish_tracking, open_session
 
 _Options = TypeVar("_Options", bound=VideoOptions)
 

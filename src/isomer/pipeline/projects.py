@@ -29,13 +29,11 @@ from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options, is_given
-from isomer.pipeline.migration import back_up_project, migrate_project
 from isomer.pipeline.outputs import read_results, write_outputs
 from isomer.pipeline.points import has_points, resolve_points, select_at_points
-from isomer.pipeline.store import finish_tracking, identify_objects, open_session
-from isomer.results import Results
-from isomer.results.history import check_number, drop_undone, has_listed, keep_listed
-from isomer.results.project import (
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.history import check_number, drop_undone, has_listed, keep_listed
+from isomer.pipeline.results.project import (
     FIXED_OPTIONS,
     Project,
     default_project_path,
@@ -45,7 +43,9 @@ from isomer.results.project import (
     read_project,
     save_project,
 )
-from isomer.results.project_video import is_same_video
+from isomer.pipeline.results.project_video import is_same_video
+from isomer.pipeline.storage.migration import back_up_project, migrate_project
+from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
 from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress

@@ -34,8 +34,8 @@ from isomer.media.writing.own_files import is_written_by_isomer
 from isomer.model.weights import find_checkpoint
 from isomer.pipeline.dataset import PUBLISHED_KEY, SequencePrediction, SequenceTask, check_dataset, write_sequences
 from isomer.runtime import Runtime
+from isomer.runtime.backends.pytorch import TorchBackend
 from isomer.runtime.machine import report_lack_of_memory
-from isomer.runtime.pytorch import TorchBackend
 from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.weights import DEFAULT_MODEL

@@ -8,24 +8,24 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 from isomer.errors import InputError
+from isomer.flow.network_input import NetworkInput
 from isomer.media import SegmentedFrame
 from isomer.options import VideoOptions
 from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
 from isomer.options.option_group import get_options
+from isomer.pipeline.frames.checked_frames import CheckedFrames, open_capture
+from isomer.pipeline.frames.fork_guard import check_process
+from isomer.pipeline.loop import MapTask
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, segment_frames
 from isomer.pipeline.points import Location, check_location
-from isomer.pipeline.store import load_stream
+from isomer.pipeline.storage.store import load_stream
 from isomer.runtime import Runtime
-from isomer.stream.checked_frames import CheckedFrames, open_capture
-from isomer.stream.fork_guard import check_process
-from isomer.stream.loop import MapTask
-from isomer.stream.network_input import NetworkInput
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
-    from isomer.stream.checked_frames import Frames
+    from isomer.pipeline.frames.checked_frames import Frames
 
 _Result = TypeVar("_Result")
 

@@ -13,9 +13,9 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_selector
 from isomer.pipeline.points import Location, locate_point, select_at_points, select_chosen
-from isomer.pipeline.store import Store, with_tracker
-from isomer.results import Results
-from isomer.stream.stream import Stream
+from isomer.pipeline.results import Results
+from isomer.pipeline.storage.store import Store, with_tracker
+from isomer.pipeline.stream import Stream
 
 _MARGIN = 0.5  # seconds by which the object of a sticker may come later than expected
 

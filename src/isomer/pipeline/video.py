@@ -22,7 +22,7 @@ from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import Location, check_location, resolve_points
 from isomer.pipeline.projects import open_project, write_project
-from isomer.results.project import is_project
+from isomer.pipeline.results.project import is_project
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings
 

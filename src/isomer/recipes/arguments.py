@@ -13,8 +13,8 @@ from numpy.typing import NDArray
 from isomer.datasets.images import pair_with_masks
 from isomer.datasets.layouts import find_sequences
 from isomer.datasets.sequences import VideoSequence
+from isomer.datasets.synthetic.cutout_images import CutoutFolder
 from isomer.errors import InputError, brief
-from isomer.synthetic.cutout_images import CutoutFolder
 
 _CALIBRATION = 32  # images that determine the ranges of 8-bit integers
 

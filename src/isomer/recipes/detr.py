@@ -1,4 +1,4 @@
-"""Writes the ONNX graph behind `isomer.networks.detector`: DETR (Carion et al., 2020) without its weights.
+"""Writes the ONNX graph behind `isomer.runtime.networks.detector`: DETR (Carion et al., 2020) without its weights.
 
     python -m isomer.recipes.detr src/isomer/weights/detr.onnx
 

@@ -18,10 +18,10 @@ from torch.export import Dim
 
 from isomer.model.checkpoint import load_weights
 from isomer.model.encoders.dinov2 import BLOCKS, TRAINED_GRID, WIDTH, DINOv2Small
-from isomer.networks.dinov2 import PATCH, create_input
 from isomer.recipes.arguments import create_path_parser, read_calibration_images, run_recipe
-from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
-from isomer.runtime.quantization import quantize
+from isomer.runtime.exporting.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
+from isomer.runtime.exporting.quantization import quantize
+from isomer.runtime.networks.dinov2 import PATCH, create_input
 from isomer.weights import NETWORKS
 
 NOTICE = (

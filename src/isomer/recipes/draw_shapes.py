@@ -16,11 +16,11 @@ import cv2
 import numpy as np
 
 from isomer.datasets.images import list_images
+from isomer.datasets.synthetic.cutout_images import Cutout
+from isomer.datasets.synthetic.scene import Image, Mask
 from isomer.errors import InputError
 from isomer.media.images.files import read_image, write_image
 from isomer.recipes.arguments import create_path_parser, run_recipe
-from isomer.synthetic.cutout_images import Cutout
-from isomer.synthetic.scene import Image, Mask
 
 _WIDTH, _HEIGHT = 448, 320  # of the pictures, in pixels
 _FURNITURE = 0.4  # fraction of the pictures; no labelled photograph has any as its subject

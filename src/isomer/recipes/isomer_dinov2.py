@@ -16,7 +16,7 @@ from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
 from isomer.model.encoders.dinov2 import WIDTH
 from isomer.model.encoders.frozen import CELL
 from isomer.recipes.arguments import create_path_parser, run_recipe
-from isomer.runtime.conversion import export_onnx, write_with_shared_weights
+from isomer.runtime.exporting.conversion import export_onnx, write_with_shared_weights
 from isomer.runtime.uint8_network import Uint8Network
 from isomer.weights import DEFAULT_MODEL
 

@@ -28,6 +28,7 @@ import numpy as np
 
 from isomer.datasets.label_table import LabelRow, read_label_table, write_label_table
 from isomer.datasets.masks import read_image_mask
+from isomer.datasets.synthetic.scene import Image
 from isomer.errors import InputError
 from isomer.masks import find_outline
 from isomer.media import open_frames
@@ -36,7 +37,6 @@ from isomer.recipes.arguments import create_path_parser, run_recipe
 from isomer.recipes.labels.labeller import KEPT, MAX_STEP, Label, Labeller
 from isomer.recipes.labels.review import read_review
 from isomer.recipes.labels.teacher import Teacher
-from isomer.synthetic.scene import Image
 from isomer.system.files import atomic_path
 
 _PICTURES = {".jpg", ".jpeg", ".png", ".webp"}

@@ -21,7 +21,7 @@ from torch.export import Dim
 from isomer.errors import InputError
 from isomer.model.onnx_tensors import read_onnx_tensors
 from isomer.recipes.arguments import create_path_parser, run_recipe
-from isomer.runtime.conversion import export_onnx, remove_debug_info, write_onnx
+from isomer.runtime.exporting.conversion import export_onnx, remove_debug_info, write_onnx
 from isomer.weights import BUNDLED_WEIGHTS
 
 STRIDE = 8

@@ -1,4 +1,4 @@
-"""Converts SAM 2 to the four ONNX files behind `isomer.networks.sam2`.
+"""Converts SAM 2 to the four ONNX files behind `isomer.runtime.networks.sam2`.
 
     python -m isomer.recipes.sam2 facebook/sam2.1-hiera-tiny src/isomer/weights --images FOLDER
 
@@ -24,11 +24,11 @@ from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
 
 from isomer.media.images.resize import resize_image
 from isomer.model.encoders.dinov2 import bicubic_weights
-from isomer.networks.sam2 import MASK_SIDE, SIDE, SIDE_STEP, PointKind
 from isomer.recipes.arguments import create_path_parser, read_calibration_images, run_recipe
-from isomer.runtime.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
+from isomer.runtime.exporting.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
+from isomer.runtime.exporting.quantization import quantize
 from isomer.runtime.network import Inputs, NetworkFunction
-from isomer.runtime.quantization import quantize
+from isomer.runtime.networks.sam2 import MASK_SIDE, SIDE, SIDE_STEP, PointKind
 
 NOTICE = (
     "SAM 2.1 (facebook/sam2.1-hiera-tiny), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "

@@ -72,7 +72,7 @@ def create_backend(
 def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: int | None) -> Backend:
     if runtime.backend == "torch":
         require("backend torch", "torch", "torch", "safetensors")
-        from isomer.runtime.pytorch import TorchBackend
+        from isomer.runtime.backends.pytorch import TorchBackend
 
         return TorchBackend(model, runtime.device)
     require(f"backend {runtime.backend}", runtime.backend, runtime.package)
@@ -83,7 +83,7 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
         problem = f"not available in {runtime.backend} here; use {choices}, or another backend"
         raise ArgumentError("device", runtime.device, problem)
     if model == DEFAULT_MODEL:
-        from isomer.runtime.shared_dinov2 import SharedDinov2Backend
+        from isomer.runtime.backends.shared_dinov2 import SharedDinov2Backend
 
         return SharedDinov2Backend(runtime, threads)
     on_cpu = _open(model, runtime.on_cpu(), workers, threads)
@@ -92,10 +92,10 @@ def _load(model: str | Path | Isomer, runtime: Runtime, workers: int, threads: i
 
 def _open(model: str | Path | Isomer, target: Runtime, workers: int = 1, threads: int | None = None) -> Backend:
     if target.backend == "onnx":
-        from isomer.runtime.onnx import OnnxBackend
+        from isomer.runtime.backends.onnx import OnnxBackend
 
         return OnnxBackend(model, target.device)
-    from isomer.runtime.openvino import OpenVINOBackend
+    from isomer.runtime.backends.openvino import OpenVINOBackend
 
     return OpenVINOBackend(model, workers, target.device, threads, target.precision)
 
@@ -151,7 +151,7 @@ def _gpu_is_usable() -> bool:
         if sys.platform != "darwin" and "cuda" not in list_onnx_devices():
             _log.info("there is a GPU driver; to use an NVIDIA GPU, run: %s", INSTALL_FOR_CUDA)
         return False
-    from isomer.runtime.pytorch import best_device
+    from isomer.runtime.backends.pytorch import best_device
 
     if best_device() != "cpu":
         return True

@@ -80,7 +80,7 @@ def list_openvino_devices() -> list[str]:
     """Return the devices beside the processor that OpenVINO finds, with and without their numbers."""
     if not find_spec("openvino"):
         return []
-    from isomer.runtime.openvino_core import core
+    from isomer.runtime.backends.openvino_core import core
 
     names = [name.lower().replace(".", ":") for name in core().available_devices if name != "CPU"]
     return sorted({*names, *(name.partition(":")[0] for name in names)})
@@ -90,7 +90,7 @@ def list_onnx_devices() -> list[str]:
     """Return the kinds of devices beside the processor for which the installed ONNX Runtime is built."""
     if not find_spec("onnxruntime"):
         return []
-    from isomer.runtime.onnx_core import PROVIDERS, ort
+    from isomer.runtime.backends.onnx_core import PROVIDERS, ort
 
     return [kind for kind, provider in PROVIDERS.items() if provider in ort.get_available_providers()]
 

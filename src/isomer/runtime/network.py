@@ -115,9 +115,9 @@ def _note_missing_device(device: str) -> None:
 def _load_in_openvino(
     path: Path | bytes, way: Way, threads: int | None, streams: int, is_light: bool
 ) -> NetworkFunction:
-    from isomer.runtime.integer_matrices import adapt_to_processor
-    from isomer.runtime.openvino_core import compile_model, core, ov, to_float
-    from isomer.runtime.openvino_faults import avoid_joined_conversions, remove_endless_limits
+    from isomer.runtime.backends.integer_matrices import adapt_to_processor
+    from isomer.runtime.backends.openvino_core import compile_model, core, ov, to_float
+    from isomer.runtime.backends.openvino_faults import avoid_joined_conversions, remove_endless_limits
 
     settings: dict[str, object] = {}
     if not way.device.startswith("npu"):  # which has one number format
@@ -162,7 +162,7 @@ def _load_in_openvino(
 
 
 def _load_in_onnxruntime(path: Path | bytes, way: Way, threads: int | None) -> NetworkFunction:
-    from isomer.runtime.onnx_core import open_session
+    from isomer.runtime.backends.onnx_core import open_session
 
     session = open_session(path, way.device, threads, is_float=way.precision != "int8")
 

@@ -97,7 +97,7 @@ def _list_precisions(graph: BundledGraph, runtime: Runtime, backend: str) -> lis
         return ["float32"]
     if backend == "onnx":
         return ["int8", "float32"] if graph.int8_path == graph.path else ["float32"]
-    from isomer.runtime.openvino_core import core
+    from isomer.runtime.backends.openvino_core import core
 
     # With PyTorch as the backend, results are the reference for the others.
     integers = ["int8"] if graph.int8_path and runtime.backend != "torch" else []

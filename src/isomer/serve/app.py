@@ -18,15 +18,15 @@ from starlette.types import Receive, Scope, Send
 import isomer
 from isomer.media.writing.fonts import list_font_names
 from isomer.options.messengers import MESSENGERS
-from isomer.serve.answers import AnswerMiddleware, Route, add_error_handlers, describe_errors
-from isomer.serve.correction_routes import create_correction_router
-from isomer.serve.guard import RateLimit, guard
+from isomer.serve.access.guard import RateLimit, guard
+from isomer.serve.access.proxy import ProxyMiddleware
 from isomer.serve.job_queue import JobQueue
-from isomer.serve.job_routes import create_job_router
 from isomer.serve.options import ServerOptions
-from isomer.serve.proxy import ProxyMiddleware
-from isomer.serve.query import refuse_unknown_parameters
-from isomer.serve.result_routes import create_result_router
+from isomer.serve.routes.answers import AnswerMiddleware, Route, add_error_handlers, describe_errors
+from isomer.serve.routes.correction_routes import create_correction_router
+from isomer.serve.routes.job_routes import create_job_router
+from isomer.serve.routes.query import refuse_unknown_parameters
+from isomer.serve.routes.result_routes import create_result_router
 from isomer.weights import NETWORKS
 
 PAGE = Path(__file__).parent / "page"

@@ -12,13 +12,13 @@ from typing import Any
 from isomer.errors import InputError
 from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
-from isomer.results.history import check_number
-from isomer.serve import edit_tasks
+from isomer.pipeline.results.history import check_number
 from isomer.serve.errors import ConflictError, OutdatedError
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import CORRECTIONS, Job, JobState
 from isomer.serve.log import log_event
-from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.serve.workers import edit_tasks
+from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
 
 _POLL_SECONDS = 0.02
 
@@ -35,7 +35,7 @@ class Spread:
 
 
 class Editor:
-    """Changes the corrections of jobs, and has a worker follow them in short steps; see `isomer.serve.edit_tasks`."""
+    """Changes the corrections of jobs, and has a worker follow them in short steps; see `workers/edit_tasks.py`."""
 
     def __init__(
         self, worker: WorkerProcess, store: JobStore, options: VideoOptions, open_session: edit_tasks.OpenSession
@@ -51,7 +51,7 @@ class Editor:
         self._preparation: asyncio.Task[None] | None = None
 
     async def add(self, job: Job, correction: dict[str, Any]) -> None:
-        """Add a correction, as `isomer.serve.corrections.receive_correction` returns it."""
+        """Add a correction, as `isomer.serve.routes.corrections.receive_correction` returns it."""
         job.check_frame(correction["frame"])
         async with self._turn:
             if len(job.corrections) >= CORRECTIONS:
@@ -99,7 +99,7 @@ class Editor:
             await self._change(job, corrections, [], set(), is_revised=True)
 
     async def list_changes(self, job: Job) -> list[dict[str, Any]]:
-        """Return the corrections of a finished job as `isomer.serve.correction_routes.ListedCorrection`."""
+        """Return the corrections of a finished job as `isomer.serve.routes.correction_routes.ListedCorrection`."""
         self.get_spread(job)  # after a restart, they go on spreading
         async with self._turn:
             changes = await self._run(job, edit_tasks.list_changes) if job.corrections else []

@@ -15,9 +15,7 @@ from typing import Any
 
 from isomer.errors import InputError
 from isomer.options import VideoOptions
-from isomer.pipeline.store import open_session
-from isomer.serve import edit_tasks, tasks
-from isomer.serve.client_warnings import gather_warnings
+from isomer.pipeline.storage.store import open_session
 from isomer.serve.editor import Editor
 from isomer.serve.errors import INTERNAL_ERROR, QueueFullError, StorageFullError, report_full_disk
 from isomer.serve.job_store import JobStore
@@ -25,7 +23,9 @@ from isomer.serve.jobs import BACKGROUNDS, PROJECT_FILES, Job, JobState
 from isomer.serve.log import log_event
 from isomer.serve.options import Limits
 from isomer.serve.outputs import OutputCache
-from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.serve.workers import edit_tasks, tasks
+from isomer.serve.workers.client_warnings import gather_warnings
+from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
 from isomer.system.files import discard
 
 _ATTEMPTS = 2  # after which a job that crashes the server is lost
@@ -177,7 +177,7 @@ class JobQueue:
         await asyncio.to_thread(self.store.remove_files, job)
 
     async def render(self, job: Job, task: Callable[..., Any], *arguments: object) -> Any:
-        """Return what a task of `isomer.serve.frame_tasks` returns for a finished job."""
+        """Return what a task of `isomer.serve.workers.frame_tasks` returns for a finished job."""
         folder = await self.results.find_folder(job)
         try:
             return await self._brief.run(folder, task, folder, self.limits, *arguments)

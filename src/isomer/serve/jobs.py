@@ -27,7 +27,7 @@ WORK = f"{SCRATCH}work"
 
 RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, OUTPUTS = "job.json", "range.json", "project", "backgrounds", "outputs"
 PREVIEW_VIDEO, CHECKSUMS, TIMES = "preview/video.mp4", "preview/checksums.json", "preview/times.json"
-"""Files in the folder of a job; see `isomer.serve.tasks`."""
+"""Files in the folder of a job; see `isomer.serve.workers.tasks`."""
 
 NEEDED_TO_RESUME = RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, WORK, "preview", "video", "frames"
 """What stays in the folder of an unfinished job when the server restarts."""
@@ -89,7 +89,7 @@ class Job:
         error: Reason why the job failed or was lost.
         warning: Problem with the video that did not stop its segmentation.
         bytes: Size of all files of the job.
-        corrections: Corrections by clients, in order; see `isomer.serve.corrections`.
+        corrections: Corrections by clients, in order; see `isomer.serve.routes.corrections`.
         undone: Corrections that can be redone, the next one first.
         revision: Rises whenever a correction is deleted, limited or replaced. With the list, it tells the masks apart.
         progress: Done fraction of the segmentation, which may read the video several times; it only rises.

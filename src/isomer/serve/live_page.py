@@ -22,11 +22,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media import OutputFormat, RenderOptions, SegmentedFrame
-from isomer.media.writing.cover import NeighborCover
-from isomer.media.writing.rendering import render_mask, render_overlay, render_probabilities
+from isomer.media.drawing.cover import NeighborCover
+from isomer.media.drawing.rendering import render_mask, render_overlay, render_probabilities
+from isomer.serve.access.tokens import add_token, is_same_token, load_token, read_token
 from isomer.serve.data_folder import find_data_folder
 from isomer.serve.ports import report_port_errors
-from isomer.serve.tokens import add_token, is_same_token, load_token, read_token
 
 _HOST = "127.0.0.1"
 _TOKEN_FILE = ".live-token"  # in the data folder

@@ -19,15 +19,15 @@ from isomer.media import OUTPUT_FORMATS
 from isomer.options import VideoOptions
 from isomer.options.layer_options import LayerOptions
 from isomer.options.option_group import is_given
-from isomer.serve import result_tasks, tasks
-from isomer.serve.client_warnings import gather_warnings, keep_warnings, pass_on_kept_warnings
 from isomer.serve.editor import Editor
 from isomer.serve.errors import OutdatedError, QueueFullError
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import BACKGROUNDS, OUTPUTS, PREVIEW_VIDEO, TIMES, UPLOADED, Job, JobState
 from isomer.serve.log import log_event
-from isomer.serve.result_tasks import OBJECTS, PREVIEW, PROJECT, SHEET, TIMELINE, ResultRequest
-from isomer.serve.worker_process import WorkerError, WorkerProcess
+from isomer.serve.workers import result_tasks, tasks
+from isomer.serve.workers.client_warnings import gather_warnings, keep_warnings, pass_on_kept_warnings
+from isomer.serve.workers.result_tasks import OBJECTS, PREVIEW, PROJECT, SHEET, TIMELINE, ResultRequest
+from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
 from isomer.system.files import discard
 from isomer.system.steps import Status
 

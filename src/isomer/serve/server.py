@@ -14,9 +14,9 @@ from pathlib import Path
 
 from isomer.errors import InputError, require
 from isomer.options import VideoOptions
+from isomer.serve.access.tokens import add_token, create_token
 from isomer.serve.options import Limits, ServerOptions
 from isomer.serve.ports import bind_port, report_port_errors
-from isomer.serve.tokens import add_token, create_token
 
 _PACKAGES = ("fastapi", "uvicorn", "python_multipart", "prometheus_client")
 _ALL_ADDRESSES = {"": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}  # with one of them that a browser can open
@@ -44,9 +44,9 @@ def serve(
     require("the server", "serve", *_PACKAGES)
     import uvicorn
 
+    from isomer.serve.access.connection import create_config
+    from isomer.serve.access.guard import LOOPBACK
     from isomer.serve.app import create_app
-    from isomer.serve.connection import create_config
-    from isomer.serve.guard import LOOPBACK
     from isomer.serve.job_queue import JobQueue
 
     host = server.host

@@ -6,9 +6,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.motion import Matrix, Point, similarity
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow import Flow
-from isomer.synthetic.motion import Matrix, Point, similarity
-from isomer.synthetic.scene import Image
 
 
 def random_crop(

@@ -24,6 +24,7 @@ from isomer.datasets.layouts import find_sequences
 from isomer.datasets.masks import MaskValues
 from isomer.datasets.sequences import VideoSequence
 from isomer.datasets.splits import select_sequences
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.errors import InputError
 from isomer.model.checkpoint import load_encoder
 from isomer.model.config import IsomerConfig
@@ -31,7 +32,6 @@ from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
 from isomer.runtime.download import fetch_weights
 from isomer.runtime.machine import usable_cores
-from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.system.processes import exit_with_parent
 from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig, TrainConfig
 from isomer.training.interrupt import STOP_SIGNALS

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.runtime import Runtime
-from isomer.runtime.shared_dinov2 import FrameFeatures
+from isomer.runtime.backends.shared_dinov2 import FrameFeatures
 from isomer.system.files import atomic_path, report_write_errors
 
 

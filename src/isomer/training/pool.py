@@ -8,13 +8,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.datasets.sequences import VideoSequence
+from isomer.datasets.synthetic.animation import choose_moving, render_next_frame, select_main_objects
+from isomer.datasets.synthetic.composer import compose, compose_still
+from isomer.datasets.synthetic.photographs import Photographs
+from isomer.datasets.synthetic.scene import Image
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.errors import InputError
 from isomer.media.images.files import read_image
-from isomer.synthetic.animation import choose_moving, render_next_frame, select_main_objects
-from isomer.synthetic.composer import compose, compose_still
-from isomer.synthetic.photographs import Photographs
-from isomer.synthetic.scene import Image
-from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.augmentation import add_clutter, degrade, random_crop, random_object_point, recolor, warp_image
 from isomer.training.config import TrainConfig
 from isomer.training.features import load_features

@@ -15,13 +15,13 @@ from torch import Tensor
 from torch.utils.data import Dataset
 
 from isomer.datasets.sequences import VideoSequence
+from isomer.datasets.synthetic.motion import Matrix, Motion
+from isomer.datasets.synthetic.scene import Image
+from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.errors import InputError
 from isomer.flow import DISFlow, Flow, flow_to_image
 from isomer.media.images.files import read_image
 from isomer.media.images.resize import network_size
-from isomer.synthetic.motion import Matrix, Motion
-from isomer.synthetic.scene import Image
-from isomer.synthetic.scene_sampler import SceneSampler
 from isomer.training.augmentation import (
     add_clutter,
     degrade,

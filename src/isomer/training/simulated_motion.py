@@ -9,13 +9,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability, Window
 from isomer.media.images.resize import downscale
-from isomer.synthetic.scene import Image
 
 _SIDES = (64, 80, 96, 112)  # that close-ups have on the grid of the flow
 _BORDER = 24  # pixels of mirrored background around them: near an object, the flow is that of the object

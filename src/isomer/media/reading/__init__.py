@@ -1,1 +1,1 @@
-"""Frames in: videos, image folders, cameras and streams, with their times and audio."""
+"""Frames in: video files, image folders and pipes, with their times and audio."""

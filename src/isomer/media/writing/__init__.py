@@ -1,1 +1,1 @@
-"""Outputs: what is drawn of a segmented frame, and the files and folders it is written to."""
+"""The output formats, and the files and folders that they are written to."""

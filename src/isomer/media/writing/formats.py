@@ -18,26 +18,9 @@ from isomer.media.annotations.coco import COCOWriter, PolygonWriter, YouTubeVISW
 from isomer.media.annotations.cvat import CVATWriter
 from isomer.media.annotations.label_studio import LabelStudioWriter
 from isomer.media.annotations.prompts import PromptWriter
-from isomer.media.frame import Source
-from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
-from isomer.media.reading.folder import list_images
-from isomer.media.reading.pipe import is_input_pipe
-from isomer.media.segmented_frame import SegmentedFrame
-from isomer.media.writing.animations import GIFCutoutWriter, GIFWriter, WebPCutoutWriter, WebPWriter
-from isomer.media.writing.background import OriginalBackground, TransparentBackground
-from isomer.media.writing.cover import NeighborCover
-from isomer.media.writing.frame_writer import FrameWriter
-from isomer.media.writing.image_folders import (
-    EXRFolderWriter,
-    PNGZipWriter,
-    open_png16_folder,
-    open_png_folder,
-    open_tiff_folder,
-)
-from isomer.media.writing.messenger import MessengerWriter
-from isomer.media.writing.own_files import find_other_file, find_other_image
-from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_standard_output
-from isomer.media.writing.rendering import (
+from isomer.media.drawing.background import OriginalBackground, TransparentBackground
+from isomer.media.drawing.cover import NeighborCover
+from isomer.media.drawing.rendering import (
     DEFAULT_RENDER_OPTIONS,
     Renderer,
     RenderOptions,
@@ -54,6 +37,23 @@ from isomer.media.writing.rendering import (
     render_planes,
     render_probabilities,
 )
+from isomer.media.frame import Source
+from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
+from isomer.media.reading.folder import list_images
+from isomer.media.reading.pipe import is_input_pipe
+from isomer.media.segmented_frame import SegmentedFrame
+from isomer.media.writing.animations import GIFCutoutWriter, GIFWriter, WebPCutoutWriter, WebPWriter
+from isomer.media.writing.frame_writer import FrameWriter
+from isomer.media.writing.image_folders import (
+    EXRFolderWriter,
+    PNGZipWriter,
+    open_png16_folder,
+    open_png_folder,
+    open_tiff_folder,
+)
+from isomer.media.writing.messenger import MessengerWriter
+from isomer.media.writing.own_files import find_other_file, find_other_image
+from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_standard_output
 from isomer.media.writing.video import VideoWriter, open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.options.backgrounds import BUILT_IN_BACKGROUNDS

@@ -9,14 +9,14 @@ from contextlib import closing, suppress
 from pathlib import Path
 
 from isomer.media.bars import report_bars
+from isomer.media.drawing.placement import PixelBox
+from isomer.media.drawing.rendering import RenderOptions
+from isomer.media.drawing.sticker import crop_to_sticker, fit_window
 from isomer.media.frame import Frame, Source
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.formats import OutputFormat, OutputWriter, check_layers, open_outputs
 from isomer.media.writing.pipe import is_output_pipe
-from isomer.media.writing.placement import PixelBox
-from isomer.media.writing.rendering import RenderOptions
-from isomer.media.writing.sticker import crop_to_sticker, fit_window
 from isomer.media.writing.title_pass import hold_back
 from isomer.system.steps import FITTING, REFINING, WRITING, advance, count_items, get_job, plan_frames
 

@@ -68,7 +68,7 @@ class _Codec(NamedTuple):
 class MessengerWriter(FrameWriter):
     """Writes RGBA images as a sticker that a messenger accepts, with a constant frame rate and without audio.
 
-    The images must have the messenger's size; see `isomer.media.writing.sticker`.
+    The images must have the messenger's size; see `isomer.media.drawing.sticker`.
     """
 
     def __init__(self, path: Path, source: Source, transaction: FileTransaction, messenger: Messenger) -> None:

@@ -16,13 +16,13 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError
 from isomer.masks import WHOLE, Window, probability_to_uint8, window_size
+from isomer.media.drawing.rendering import RenderOptions, render_matte
+from isomer.media.drawing.titles.title import sketch
 from isomer.media.frame import Frame
 from isomer.media.images.decoded import Size
 from isomer.media.matte import Matte, SoftAlpha
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.formats import OutputWriter
-from isomer.media.writing.rendering import RenderOptions, render_matte
-from isomer.media.writing.title import sketch
 from isomer.options import MaskAdjustments
 from isomer.system.spool import Spool
 

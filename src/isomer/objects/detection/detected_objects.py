@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from isomer.networks.detector import Detection
 from isomer.objects.geometry import Box, compare_boxes, overlap
 from isomer.objects.rules import RULES
+from isomer.runtime.networks.detector import Detection
 
 ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
 VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}

@@ -12,9 +12,9 @@ from isomer.flow.frame_window import MAP_SIZE
 from isomer.flow.own_motion import find_own_motion
 from isomer.flow.shot import Shot
 from isomer.masks import Mask
-from isomer.networks.detector import Detect
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting, kind_of, remove_repetitions
 from isomer.objects.geometry import Box, coverage, draw_box, overlap
+from isomer.runtime.networks.detector import Detect
 
 _CENTER: Box = (0.25, 0.2, 0.5, 0.6)  # where an object is in the second view
 _CLOSE_INTERVAL = 12  # largest distance of two frames of a close search

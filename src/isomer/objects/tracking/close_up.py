@@ -11,9 +11,9 @@ from numpy.typing import NDArray
 
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, iou
-from isomer.networks.hair import forget_far_hair, widen_hair
-from isomer.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 from isomer.objects.geometry import Box, Point, box_around, draw_box, spread_points
+from isomer.runtime.networks.hair import forget_far_hair, widen_hair
+from isomer.runtime.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 
 CERTAIN = np.float32(10)
 """Logit of a pixel that certainly is on the object."""

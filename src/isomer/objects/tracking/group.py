@@ -12,7 +12,6 @@ from statistics import fmean
 import numpy as np
 
 from isomer.masks import Logits, Mask, Probability, iou
-from isomer.networks.detector import Detect
 from isomer.objects.detection.detected_objects import is_same_box, list_beings
 from isomer.objects.geometry import box_around, contact, coverage, draw_box, is_covered, subtract
 from isomer.objects.rules import TRACKING
@@ -23,6 +22,7 @@ from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_newc
 from isomer.objects.tracking.outline import find_core, is_plain, outline_objects, select_shown
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import WaitingKeys
+from isomer.runtime.networks.detector import Detect
 
 _ROUNDS = 2  # frames in which objects are outlined in one choice; in the first one, some may be hidden
 _GOOD_FIT = 0.7  # IoU with the votes below which first outlines are drawn in a second frame too

@@ -14,16 +14,16 @@ from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits, Mask, Probability, find_outline
-from isomer.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Memory, Proposal, Sam2
+from isomer.objects.filling.filler import FinishedFrame, find_small
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp, Sought, place_window
-from isomer.objects.tracking.filling import FinishedFrame, find_small
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.hindsight import Hindsight
 from isomer.objects.tracking.snapshots import Snapshot, is_scenery
 from isomer.objects.tracking.track import Track, unite
 from isomer.objects.tracking.votes import heed_vote
+from isomer.runtime.networks.sam2 import SIDE, SIDE_STEP, SMALL_SIDE, Memory, Proposal, Sam2
 from isomer.system.prefetch import check_stop
 
 _MAX_CLOSE_UPS = 160  # whose features are kept, 3 MB each at the usual size

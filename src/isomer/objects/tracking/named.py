@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from isomer.networks.detector import Detect
 from isomer.objects.detection.choice import Choice, Role
 from isomer.objects.detection.detected_objects import Sighting, kind_of
 from isomer.objects.geometry import Box, Point, box_around, compare_boxes, coverage, draw_box
@@ -16,6 +15,7 @@ from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.outline import outline_box
 from isomer.objects.tracking.track import Track
+from isomer.runtime.networks.detector import Detect
 
 _MIN_FIT = 0.5  # of the box of a named object to a later one of the detector; below it SAM 2 has lost it
 _LARGE = 0.25  # area of a box, as a fraction of the frame, from which on its outline needs a finer close-up

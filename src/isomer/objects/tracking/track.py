@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from isomer.masks import Logits, Mask, Probability, to_probability
-from isomer.networks.sam2 import Memory
 from isomer.objects.tracking.snapshots import Snapshot
+from isomer.runtime.networks.sam2 import Memory
 
 
 @dataclass(eq=False)

@@ -8,6 +8,8 @@ from typing import NamedTuple
 import numpy as np
 
 from isomer.datasets.sequences import VideoSequence
+from isomer.datasets.synthetic.motion import similarity
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow import DISFlow, flow_to_image
 from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.motion_cues import compute_motion_cues
@@ -17,8 +19,6 @@ from isomer.media.images.files import read_image
 from isomer.media.images.resize import resize_image
 from isomer.pipeline import Segmenter
 from isomer.runtime import create_backend
-from isomer.synthetic.motion import similarity
-from isomer.synthetic.scene import Image
 from isomer.training.augmentation import warp_image
 from isomer.weights import DEFAULT_MODEL
 

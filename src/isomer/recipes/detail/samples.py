@@ -10,13 +10,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.datasets.synthetic.motion import similarity
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
 from isomer.masks import probability_to_uint8
 from isomer.media.images.resize import downscale
 from isomer.recipes.detail.rough_maps import Example
-from isomer.synthetic.motion import similarity
-from isomer.synthetic.scene import Image
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.simulated_motion import simulate_motion, smooth_noise
 

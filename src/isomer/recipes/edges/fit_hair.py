@@ -13,15 +13,15 @@ from pathlib import Path
 import cv2
 import numpy as np
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.media.images.resize import resize_image
-from isomer.networks.hair import spread_hair
-from isomer.networks.sam2 import SMALL_SIDE, load_sam2
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
 from isomer.recipes.logistic import Values, fit
 from isomer.runtime import Runtime
-from isomer.runtime.shared_dinov2 import FrameFeatures
-from isomer.synthetic.scene import Image
+from isomer.runtime.backends.shared_dinov2 import FrameFeatures
+from isomer.runtime.networks.hair import spread_hair
+from isomer.runtime.networks.sam2 import SMALL_SIDE, load_sam2
 from isomer.system.files import atomic_path
 from isomer.training.augmentation import degrade
 

@@ -7,8 +7,8 @@ import torch.nn.functional as F
 from torch import Tensor, nn
 
 from isomer.media.images.yuv import LUMA
-from isomer.networks.edges import TILE
-from isomer.networks.hair import UNKNOWN_HAIR
+from isomer.runtime.networks.edges import TILE
+from isomer.runtime.networks.hair import UNKNOWN_HAIR
 
 _WIDTHS = (16, 24, 32, 48)  # channels at strides 2, 4, 8 and 16
 _EMBEDDING = 8  # channels by which places are compared, and those that they take from similar ones

@@ -7,18 +7,18 @@ from functools import cache
 
 import numpy as np
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow.frame_window import HeldFrames
 from isomer.masks import Mask, Probability, iou
 from isomer.media import Frame
-from isomer.networks.hair import widen_map
-from isomer.networks.sam2 import SIDE, SMALL_SIDE, Memory, load_sam2
+from isomer.objects.filling.filler import Filler
 from isomer.objects.geometry import box_around, spread_points
 from isomer.objects.tracking.close_up import CloseUp, place_window
-from isomer.objects.tracking.filling import Filler
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.track import Track
 from isomer.pipeline import Segmenter
-from isomer.synthetic.scene import Image
+from isomer.runtime.networks.hair import widen_map
+from isomer.runtime.networks.sam2 import SIDE, SMALL_SIDE, Memory, load_sam2
 
 MapScene = Callable[[np.random.Generator, Sequence[Image], Mask], Sequence[Probability]]
 """Function from three frames, and the object's mask in the second, to the maps of the first two."""

@@ -7,11 +7,11 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow.warp import warp_backward
-from isomer.networks.edges import TILE, compute_trust
-from isomer.networks.hair import UNKNOWN_HAIR
 from isomer.recipes.edges.hair import Values
-from isomer.synthetic.scene import Image
+from isomer.runtime.networks.edges import TILE, compute_trust
+from isomer.runtime.networks.hair import UNKNOWN_HAIR
 from isomer.training.simulated_motion import smooth_noise
 
 

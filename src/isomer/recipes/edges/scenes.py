@@ -8,17 +8,17 @@ from typing import TypeVar
 import cv2
 import numpy as np
 
+from isomer.datasets.synthetic.motion import similarity
+from isomer.datasets.synthetic.scene import Image
 from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
+from isomer.pipeline.edges.edge_memory import estimate_flow
 from isomer.recipes.edges.hair import Values, add_hair
 from isomer.recipes.edges.photographs import LabelledPhoto
 from isomer.recipes.edges.ropes import draw_ropes
 from isomer.recipes.edges.rough_maps import MapScene
-from isomer.stream.edge_memory import estimate_flow
-from isomer.synthetic.motion import similarity
-from isomer.synthetic.scene import Image
 from isomer.training.augmentation import compress_jpeg
 from isomer.training.simulated_motion import smooth_noise
 

@@ -19,10 +19,10 @@ import torch.nn.functional as F
 from safetensors.torch import load_file
 from torch import Tensor
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.media import open_frames
 from isomer.media.images.files import is_still_image, read_image
 from isomer.media.images.yuv import LUMA
-from isomer.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.recipes.arguments import create_parser, list_images, run_recipe
 from isomer.recipes.edges.network import EdgeNetwork
 from isomer.recipes.edges.photographs import read_photographs
@@ -37,8 +37,8 @@ from isomer.recipes.edges.samples import (
 )
 from isomer.recipes.edges.scenes import SceneMaker
 from isomer.recipes.training_loop import ParameterGroup, Schedule, train_network
-from isomer.runtime.conversion import export_onnx, store_as_float16, write_onnx
-from isomer.synthetic.scene import Image
+from isomer.runtime.exporting.conversion import export_onnx, store_as_float16, write_onnx
+from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
 from isomer.system.files import atomic_path
 from isomer.system.process_settings import keep_freed_memory
 

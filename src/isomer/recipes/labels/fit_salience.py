@@ -15,9 +15,9 @@ import numpy as np
 
 from isomer.datasets.sequences import VideoSequence
 from isomer.media.images.files import read_image
-from isomer.networks.dinov2 import Dinov2
 from isomer.recipes.arguments import create_parser, list_videos, run_recipe
 from isomer.recipes.logistic import Values, fit
+from isomer.runtime.networks.dinov2 import Dinov2
 from isomer.system.files import atomic_path
 
 _PENALTY = 0.01  # of the squared weights; large, so that the fit holds for kinds of objects that no clip shows

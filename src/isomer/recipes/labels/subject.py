@@ -8,11 +8,11 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from isomer.datasets.synthetic.scene import Image
 from isomer.masks import Mask, Probability, to_probability
-from isomer.networks.dinov2 import Dinov2
 from isomer.objects.detection.detected_objects import ANIMALS, RIDDEN, VEHICLES
 from isomer.objects.geometry import box_around, contact, coverage, draw_box
-from isomer.synthetic.scene import Image
+from isomer.runtime.networks.dinov2 import Dinov2
 from isomer.weights import NETWORKS
 
 UNKNOWN = "unknown"

@@ -10,8 +10,8 @@ from zipfile import BadZipFile
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.networks.sam2 import SIDE_STEP, Features, Sam2
 from isomer.runtime.network import NetworkFunction
+from isomer.runtime.networks.sam2 import SIDE_STEP, Features, Sam2
 from isomer.system.files import atomic_path
 
 # Sides of the input in pixels. They are multiples of the encoder's largest attention window.

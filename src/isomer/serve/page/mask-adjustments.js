@@ -26,7 +26,7 @@ export function adjustMask(probability, width, height, settings) {
   return opacity;
 }
 
-/** Return the generous area that hides an object, as isomer.media.writing.cover does. */
+/** Return the generous area that hides an object, as isomer.media.drawing.cover does. */
 export function coverObject(opacity, width, height) {
   const margin = Math.max(4, Math.min(width, height) / 50);
   const visible = opacity.map((value) => (value < 16 ? 0 : 255));

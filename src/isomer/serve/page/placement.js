@@ -1,4 +1,4 @@
-// Where layers lie, as isomer.media.writing.placement computes it. A box is [x, y, width, height] in
+// Where layers lie, as isomer.media.drawing.placement computes it. A box is [x, y, width, height] in
 // fractions of the picture.
 
 export const WHOLE = [0, 0, 1, 1];

@@ -1,4 +1,4 @@
-// Which frames a sticker has and how it crops them, as isomer.media.writing.sticker computes it. Boxes are those of
+// Which frames a sticker has and how it crops them, as isomer.media.drawing.sticker computes it. Boxes are those of
 // placement.js.
 
 const GAP_FRACTION = 64; // the gap between a sticker's rim and its edge is its longer side divided by this

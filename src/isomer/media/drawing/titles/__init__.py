@@ -1,0 +1,1 @@
+"""Titles: their place, and their text with its direction, its lines, a font for each character, and its glyphs."""

@@ -1,0 +1,1 @@
+"""From a probability map to alpha: edges at the size of the frame."""

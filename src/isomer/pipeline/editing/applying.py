@@ -1,0 +1,291 @@
+"""Find the targets of a correction, and change its own frame."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Iterator
+
+import numpy as np
+
+from isomer.errors import InputError
+from isomer.masks import Mask, iou, to_logits
+from isomer.media.labels import MAX_ID, resize_labels
+from isomer.objects.corrections import Correction
+from isomer.objects.geometry import Point, cell_at, coverage, draw_box, draw_points, subtract
+from isomer.objects.rules import RULES
+from isomer.objects.tracking.outline import outline_box
+from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_object, give_id, soften
+from isomer.pipeline.editing.layers import SAME_OBJECT, Layers
+from isomer.pipeline.editing.marks import find_marked_points, spare_marks
+from isomer.pipeline.editing.painting import is_painted, read_painted
+from isomer.pipeline.editing.parts import RIM, grow, split_flaws
+from isomer.pipeline.editing.target import Change, Target
+from isomer.pipeline.editing.workspace import Workspace
+from isomer.pipeline.results.history import add_patch, begin_step, commit_steps, drop_undone, undo_step
+from isomer.pipeline.results.patch import Patch
+
+_MIN_REDRAWN = 0.1  # size of an object that is redrawn without being named, as a fraction of the largest one's
+_MIN_WHOLE = 0.01  # area of a removed thing that is tracked as a whole object, as a fraction of the frame
+_NEGLIGIBLE = 0.05  # area of the flaws that a mask mends, as a fraction of the objects that it leaves out
+_CENSUS = 48  # stored maps of a shot that stand for all, so that a long one takes no longer to judge
+
+
+class CorrectionWarning(UserWarning):
+    """A correction has changed nothing."""
+
+
+def apply_correction(workspace: Workspace, correction: Correction) -> int:
+    """Begin the step of a correction with the patch of its own frame; return the ID of its object, or 0."""
+    results = workspace.results
+    reader = _CorrectionReader(workspace, correction)
+    step = begin_step(results, correction)
+    try:
+        targets = reader.apply()
+    except BaseException:
+        undo_step(results)
+        drop_undone(results)
+        raise
+    step.targets = [target.to_dict() for target in targets]
+    commit_steps(results)
+    if not (targets or results.changed_positions(len(results.steps) - 1)):
+        warnings.warn(f"frame {correction.frame}: {_explain_nothing(correction)}", CorrectionWarning, stacklevel=3)
+    return next((target.object_id for target in targets if target.change is not Change.REMOVE), 0)
+
+
+def _explain_nothing(correction: Correction) -> str:
+    if is_painted(correction):
+        return "the correction changes nothing, because the frame already is as painted"
+    if correction.box:
+        return "the box changes nothing; draw a larger one"
+    if correction.add:
+        return "the click changes nothing, because an object already has its point; click on what is missing"
+    if correction.remove:
+        subject = f"object {correction.object_id} is not" if correction.object_id else "no object is"
+        return f"the click changes nothing, because {subject} at its point; click on the mask"
+    return "no clear object to redraw; add a point on it first"
+
+
+class _CorrectionReader:
+    """Reads one correction. Each of its parts is applied to the frame before the next one is read."""
+
+    def __init__(self, workspace: Workspace, correction: Correction) -> None:
+        results = workspace.results
+        self._workspace, self._correction = workspace, correction
+        self._position, self._step = results.position_of(correction.frame), len(results.steps)
+        targets = [Target.from_dict(target) for step in results.steps for target in step.targets or ()]
+        used_ids = [obj.id for step in results.steps for obj in step.objects]
+        used_ids += [max(target.object_id, target.rest_id) for target in targets]
+        self._free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
+        self._takes = bool(correction.select and correction.object_id)
+
+    def apply(self) -> list[Target]:
+        """Store the patch of the corrected frame, and return the targets to follow."""
+        correction, targets = self._correction, []
+        if correction.brush:
+            return self._paint_stroke()
+        if correction.mask:
+            targets += self._paint_mask()
+        if correction.box:
+            return targets + self._draw(self._read_box())
+        for point in correction.add:
+            targets += self._draw(self._read_addition(point, targets))
+        for point in correction.remove:
+            targets += self._draw(self._read_removal(point))
+        if correction.redraw and not correction.changes_frame:
+            targets += self._list_redrawn()
+        return targets
+
+    def _draw(self, target: Target | None) -> list[Target]:
+        """Add the patch of a target to its frame; return the target, if there is one."""
+        if target is None:
+            return []
+        layers = self._workspace.read_layers(self._position)
+        if target.is_whole:
+            patch = draw_object(layers, target, soften(target.mask), layers.mask_of(*layers.list_others(target.mask)))
+        else:
+            patch = draw_flaw(layers, target, target.mask)
+        marks = find_marked_points(self._workspace.results, self._position, layers.stored_shape)
+        self._store(spare_marks(patch, marks))
+        return [target]
+
+    def _store(self, patch: Patch) -> None:
+        add_patch(self._workspace.results, self._step, self._position, patch)
+
+    def _choose_id(self, known_id: int) -> int:
+        """Return the ID that the user has given, or else a known one, or else the free one."""
+        object_id = self._correction.object_id or known_id or self._free_id
+        if object_id > MAX_ID:
+            raise InputError(f"no free object ID; correct one of the {MAX_ID} objects")
+        return object_id
+
+    # Points and boxes
+
+    def _read_addition(self, point: Point, earlier: list[Target]) -> Target | None:
+        layers = self._workspace.read_layers(self._position)
+        click = self._workspace.read_click(self._position, point, adds=not self._correction.select)
+        cell, meaning = cell_at(point, layers.shape), self._correction.meaning
+        if any(target.mask[cell] for target in earlier):  # another point on the same thing
+            return None
+        if self._correction.select or (click.is_on_object and not self._correction.object_id):
+            whole = click.wholes[meaning % len(click.wholes)]
+            is_meant = self._correction.select or meaning or click.is_well_inside(whole)
+            return self._select(layers, whole, cell) if is_meant else None
+        if not (chosen := click.choose_meaning(True, meaning)):
+            return None
+        mask, is_whole = chosen
+        if not is_whole:
+            known_id = layers.find_owner(grow(mask, 2 * RIM))
+        elif known_id := self._find_lost_object(layers):
+            is_whole = False  # that an object is missing for a while is a flaw
+        else:
+            owner = layers.find_owner(mask)
+            known_id = owner * (coverage(layers.mask_of(owner), mask) > 0.5)
+        return Target(self._position, mask, Change.ADD, self._choose_id(known_id), is_whole)
+
+    def _find_lost_object(self, layers: Layers) -> int:
+        """Return the ID of the largest object around a frame that has less than half of the usual mask, or else 0."""
+        results = self._workspace.results
+        nearest = sorted(results.shot_at(self._position), key=lambda other: abs(other - self._position))[:_CENSUS]
+        frames = sorted((Layers(results, n, has_bystanders=False) for n in nearest), key=lambda each: each.mask.mean())
+        usual = frames[len(frames) // 2]
+        return usual.find_owner(usual.mask) if layers.main_mask.mean() < usual.mask.mean() / 2 else 0
+
+    def _select(self, layers: Layers, whole: Mask, cell: tuple[int, int]) -> Target | None:
+        """Return the target that gives a person or an item an ID which nothing else has."""
+        if self._takes:
+            return Target(self._position, whole, Change.TAKE, self._choose_id(0), is_whole=True)
+        owner = layers.find_owner(whole)
+        if not owner or not (layers.mask[cell] or coverage(layers.mask, whole) > 0.5):
+            return Target(self._position, whole, Change.ADD, self._choose_id(0), is_whole=True)
+        own = layers.mask_of(owner)
+        if coverage(subtract(own, whole), own) > RULES.min_share:
+            return Target(self._position, whole, Change.SELECT, self._choose_id(0), is_whole=True)
+        if not self._correction.select:
+            return None
+        # It is alone here, but in other frames it may share its ID.
+        return Target(self._position, whole, Change.SELECT, owner, is_whole=True, rest_id=self._choose_id(0))
+
+    def _read_removal(self, point: Point) -> Target | None:
+        click = self._workspace.read_click(self._position, point, adds=False)
+        if not (chosen := click.choose_meaning(False, self._correction.meaning)):
+            return None
+        mask, is_whole = chosen
+        layers, object_id = self._workspace.read_layers(self._position), self._correction.object_id or 0
+        if object_id and layers.owners[cell_at(point, layers.shape)] != object_id:
+            return None
+        mask = mask & (layers.owners == object_id) if object_id else mask
+        return Target(self._position, mask, Change.REMOVE, object_id, is_whole and _is_large(mask, layers))
+
+    def _read_box(self) -> Target | None:
+        correction, layers = self._correction, self._workspace.read_layers(self._position)
+        assert correction.box
+        if min(np.multiply(correction.box[2:], layers.shape[::-1])) < 1:  # a slip of the hand
+            return None
+        inside = draw_box(correction.box, layers.shape)
+        close_up = self._workspace.open_tracker(self._position).close_up(self._position, inside)
+        mask = outline_box(close_up, correction.box, correction.add, correction.remove) > 0
+        mask = (mask | draw_points(correction.add, mask.shape)) & ~draw_points(correction.remove, mask.shape)
+        if not mask.any():
+            return None
+        change = Change.TAKE if self._takes else Change.REPLACE
+        known_id = next(iter(_list_covered(layers, mask) or _list_covered(layers, inside)), 0)
+        return Target(self._position, mask, change, self._choose_id(known_id), is_whole=True)
+
+    # Strokes and masks
+
+    def _paint_stroke(self) -> list[Target]:
+        correction, layers = self._correction, Layers(self._workspace.results, self._position)
+        assert correction.brush
+        painted, nothing = read_painted(correction, layers.shape), np.zeros(layers.shape, bool)
+        if correction.brush.erase:
+            erased = painted & (layers.owners == correction.object_id) if correction.object_id else painted
+            return self._paint(layers, nothing, erased & (layers.probability > 0), correction.object_id or 0)
+        if self._takes:
+            return self._take_painted(layers, painted)
+        nearest = np.bincount(layers.owners[painted], minlength=1).argmax()
+        return self._paint(layers, painted, nothing, self._choose_id(int(nearest)))
+
+    def _paint_mask(self) -> list[Target]:
+        """Replace the objects that a mask shows. If it leaves these as they are, or is empty, the others go."""
+        correction, layers = self._correction, Layers(self._workspace.results, self._position)
+        painted = read_painted(correction, layers.shape)
+        if self._takes:
+            return self._take_painted(layers, painted)
+        ids = [correction.object_id] if correction.object_id else _list_covered(layers, painted)
+        object_id = self._choose_id(ids[0] if ids else 0) if painted.any() else 0
+        added, erased = painted & ~layers.main_mask, layers.mask_of(*ids) & ~painted
+        if painted.any() and not layers.mask_of(*ids).any():
+            self._paint(layers, added, erased, object_id)
+            return [Target(self._position, self._to_map(painted), Change.ADD, object_id, is_whole=True)]
+        others = layers.main_mask & ~layers.mask_of(*ids) & ~painted
+        if others.any() and not correction.object_id:
+            mended = sum(target.mask.mean() for target in self._list_flaws(added, erased, object_id))
+            erased = erased | (others & (mended < _NEGLIGIBLE * others.mean()))
+        targets = self._paint(layers, added, erased, object_id)
+        return targets if painted.any() else []  # an empty mask hides the objects in this frame only
+
+    def _take_painted(self, layers: Layers, painted: Mask) -> list[Target]:
+        object_id = self._choose_id(0)
+        self._store(give_id(create_patch(layers, added=painted.astype(np.float32)), painted, object_id))
+        return [Target(self._position, self._to_map(painted), Change.TAKE, object_id, is_whole=True)]
+
+    def _paint(self, layers: Layers, added: Mask, erased: Mask, object_id: int) -> list[Target]:
+        """Store painted pixels as they are, and return the targets of those that mend a flaw."""
+        targets = self._list_flaws(added, erased, object_id)
+        self._store(create_patch(layers, added.astype(np.float32), erased.astype(np.float32), object_id))
+        return targets
+
+    def _list_flaws(self, added: Mask, erased: Mask, object_id: int) -> list[Target]:
+        # What merely repeats the outline of an output is no flaw, although the map has another.
+        is_shown, before = self._workspace.read_alpha(self._position) > 0.5, self._workspace.read_layers(self._position)
+        missing = self._to_map(added) & ~before.main_mask & ~is_shown
+        excess = self._to_map(erased) & before.mask & (is_shown | ~before.main_mask)
+        if self._correction.brush:
+            excess |= self._to_map(erased) & before.leftovers
+        common = before.mask & ~self._to_map(erased)
+        additions, removals = split_flaws([missing, excess], common, rim=RIM if self._correction.mask else 0)
+        targets = [Target(self._position, flaw, Change.ADD, object_id) for flaw in additions]
+        for flaw in removals:
+            is_whole = iou(flaw, before.mask_of(before.find_owner(flaw))) > SAME_OBJECT and _is_large(flaw, before)
+            targets.append(Target(self._position, flaw, Change.REMOVE, self._correction.object_id or 0, is_whole))
+        return targets
+
+    def _to_map(self, mask: Mask) -> Mask:
+        shape = self._workspace.open_tracker(self._position).shot.map_shape(self._position)
+        return resize_labels(mask.view(np.uint8), shape) > 0
+
+    # Redrawing
+
+    def _list_redrawn(self) -> Iterator[Target]:
+        """Yield one object of the shot, or all large ones, each outlined anew in the frame with its surest map."""
+        results, correction = self._workspace.results, self._correction
+        sizes = {obj.id: obj.area * obj.frames for obj in results.objects.objects}
+        large = [n for n, size in sizes.items() if size >= _MIN_REDRAWN * max(sizes.values())]
+        positions = [n for n in results.shot_at(self._position) if correction.includes(results.frame_times[n].index)]
+        frames = {n: self._workspace.read_layers(n) for n in positions[:: -(-len(positions) // _CENSUS)]}
+        for object_id in [correction.object_id] if correction.object_id else large:
+            maps = {n: layers.probability * (layers.owners == object_id) for n, layers in frames.items()}
+            areas = {n: np.count_nonzero(layers.mask_of(object_id)) for n, layers in frames.items()}
+            if not any(areas.values()):
+                continue
+            # A map of another size than usual has only a piece of the object, or a passer-by too.
+            usual = float(np.median([area for area in areas.values() if area]))
+            scores = {n: iou(maps[n] > 0.8, maps[n] > 0.2) * min(a / usual, usual / a) for n, a in areas.items() if a}
+            best = max(scores, key=scores.__getitem__)
+            rough = to_logits(maps[best]) - to_logits(np.full(1, results.threshold, np.float32))
+            if (rough > 0).any():
+                mask = self._workspace.open_tracker(best).close_up(best, rough > 0).outline(rough) > 0
+                if mask.any():
+                    yield Target(best, mask, Change.REPLACE, object_id, is_whole=True)
+
+
+def _is_large(removed: Mask, layers: Layers) -> bool:
+    """Whether the tracker of whole objects can be trusted with one. It would lose a small one to its neighbor."""
+    return bool(coverage(removed, layers.mask) >= RULES.min_share and removed.mean() >= _MIN_WHOLE)
+
+
+def _list_covered(layers: Layers, mask: Mask) -> list[int]:
+    """Return the IDs of the objects that have much in common with a mask, by the number of these pixels."""
+    counts = np.bincount(layers.owners[layers.mask & mask], minlength=1)
+    ids = [int(n) for n in np.argsort(-counts, kind="stable") if n and counts[n]]
+    return [n for n in ids if max(coverage(mask, own := layers.mask_of(n)), coverage(own, mask)) > RULES.min_share]

@@ -1,0 +1,254 @@
+"""A video, its results and the tracker: click, track, undo."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from numbers import Integral
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.errors import ArgumentError
+from isomer.masks import Mask
+from isomer.media import Frame
+from isomer.objects.corrections import Correction
+from isomer.options import QualityPreset, SegmenterOptions
+from isomer.pipeline.editing.applying import apply_correction
+from isomer.pipeline.editing.layers import Layers
+from isomer.pipeline.editing.painting import paint_alpha
+from isomer.pipeline.editing.shots import store_empty_frames
+from isomer.pipeline.editing.spreading import list_range, spread_correction
+from isomer.pipeline.editing.workspace import Workspace
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.history import (
+    delete_step,
+    keep_listed,
+    limit_step,
+    list_changed_frames,
+    redo_step,
+    undo_step,
+)
+from isomer.runtime import Runtime
+
+
+class Session:
+    """Select and correct the objects of a video with clicks; a context manager. One thread uses it at a time.
+
+    A correction that changes nothing gives a `UserWarning`. Corrections have numbers from 1, in their order. An
+    argument `frame` is the index of a frame in its video, and `position` counts the session's frames from 0; they are
+    equal unless the frames are an excerpt.
+
+    Args:
+        frames: RGB images, uint8 [H, W, 3], in a list or an array; or `Frame`s that can be read again, such as
+            `isomer.open_frames(path)`.
+        results: Results of these frames, which the session changes; None to begin without objects.
+        quality: Quality of the tracking: `fast`, `default` or `best`.
+        detail: Size of the close-ups in which a network adds detail, 0 for none; None for that of the quality.
+        key_interval: SAM 2 runs on at least every N-th frame; None for the interval of the quality.
+        runtime: Backend, device and precision of the networks.
+
+    Raises:
+        InputError: The frames are invalid.
+    """
+
+    def __init__(
+        self,
+        frames: Iterable[Frame] | Iterable[NDArray[np.uint8]],
+        results: Results | None = None,
+        *,
+        quality: str | QualityPreset = "default",
+        detail: int | None = None,
+        key_interval: int | None = None,
+        runtime: Runtime = Runtime(),
+    ) -> None:
+        if isinstance(frames, (str, Iterator)) or not isinstance(frames, Iterable):
+            raise ArgumentError(
+                "frames", type(frames).__name__, "cannot be read again; pass a list or isomer.open_frames(path)"
+            )
+        preset = SegmenterOptions(quality=quality).preset_values if isinstance(quality, str) else quality
+        preset = preset if detail is None else replace(preset, detail=detail)
+        preset = preset if key_interval is None else replace(preset, key_interval=max(key_interval, 1))
+        self._owns_results = results is None
+        self.results = Results() if results is None else results
+        if results is None:
+            store_empty_frames(frames, self.results)
+        self._workspace = Workspace(frames, self.results, preset, runtime)
+        self._work: Iterator[int] | None = None  # of `track`, which goes on where it was interrupted
+        self._done = 0  # frames that this work has yielded
+
+    def __enter__(self) -> Session:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Free the features, and delete the results unless they were passed in."""
+        self._restart()
+        self._workspace.close()
+        if self._owns_results:
+            self.results.close()
+
+    def click(self, frame: int, x: float, y: float, *, remove: bool = False, object_id: int | None = None) -> Mask:
+        """Add or remove what is at a point, and return the mask of all objects in this frame, bool [H, W].
+
+        Args:
+            frame: Index of the frame.
+            x: Distance from the left edge: in pixels if x and y are integers, otherwise as a fraction of the frame.
+            y: Distance from the top edge.
+            remove: Whether the point is off the object.
+            object_id: ID of the object; None for the one that the point belongs to, or a new one.
+
+        Raises:
+            InputError: There is no such frame, or the point is outside it.
+        """
+        height, width = self._workspace.frame_shape
+        is_pixel = isinstance(x, Integral) and isinstance(y, Integral)
+        point = (float(x + 0.5) / width, float(y + 0.5) / height) if is_pixel else (float(x), float(y))
+        if not all(0 <= value <= 1 for value in point):
+            problem = f"outside the frame of {width} x {height}; pass pixels as integers, or fractions from 0 to 1"
+            raise ArgumentError("point", (x, y), problem)
+        add, remove_points = ((), (point,)) if remove else ((point,), ())
+        self.add(Correction(frame, add, remove_points, object_id=object_id))
+        return self.mask(self.results.position_of(frame))
+
+    def add(self, correction: Correction) -> int:
+        """Apply a correction to its frame, and return the ID of its object, or 0; `track` changes the other frames.
+
+        Raises:
+            InputError: There is no such frame, its range does not include it, or there is no free ID.
+        """
+        if not correction.includes(correction.frame):
+            raise ArgumentError("frame", correction.frame, "outside the correction's start and end; widen them")
+        self._restart()
+        self._renew_unfinished()
+        return apply_correction(self._workspace, correction)
+
+    def select(self, frame: int, x: float, y: float, meaning: int = 0) -> int:
+        """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
+        return self.add(Correction(frame, add=((x, y),), meaning=meaning, select=True))
+
+    def list_meanings(
+        self, frame: int, x: float, y: float, *, remove: bool = False, select: bool = False
+    ) -> list[Mask]:
+        """Return the masks that a click may mean, bool [h, w] each, in the order of `Correction.meaning`.
+
+        The point is given as fractions. With `select`, the meanings are those of `select`. Nothing changes.
+        """
+        position = self.results.position_of(frame)
+        click = self._workspace.read_click(position, (x, y), adds=not (remove or select))
+        if select or (click.is_on_object and not remove):
+            return click.wholes
+        return [meaning.mask for meaning in click.list_meanings(adds=not remove)]
+
+    def track(self) -> Iterator[int]:
+        """Carry all new corrections to their other frames, outward; yield the position of each once it is stored.
+
+        Stop iterating to interrupt it; the next call does what is left.
+        """
+        work = self._work = self._work or self._run()
+        try:
+            while self._work is work and (position := next(work, None)) is not None:
+                self._done += 1
+                yield position
+        except (Exception, KeyboardInterrupt):
+            self._restart()
+            raise
+
+    def finish(self) -> None:
+        """Run `track` to its end."""
+        for _ in self.track():
+            pass
+
+    @property
+    def pending(self) -> int:
+        """Number of frames that `track` has yet to yield, at most; a frame counts once per target."""
+        steps = [(number, step) for number, step in enumerate(self.results.steps) if not step.is_complete]
+        counts = (len(step.targets or ()) * len(list_range(self.results, number)) for number, step in steps)
+        return max(sum(counts) - self._done, 0)
+
+    def undo(self) -> bool:
+        """Take back the last correction; return whether there was one."""
+        if not self.results.corrections:
+            return False
+        self._restart()
+        undo_step(self.results)
+        return True
+
+    def redo(self) -> bool:
+        """Restore the correction that was undone last; return whether there was one."""
+        if not self.results.undone:
+            return False
+        self._restart()
+        redo_step(self.results)
+        return True
+
+    def delete(self, number: int) -> None:
+        """Delete any correction for good. The later ones stay as they are.
+
+        Raises:
+            InputError: There is no such correction.
+        """
+        self._restart()
+        delete_step(self.results, number)
+
+    def limit(self, number: int, start: int | None, end: int | None) -> None:
+        """Give a correction another `Correction.start` and `end`; `track` carries it to frames that are new in it.
+
+        Raises:
+            InputError: There is no such correction, or the range does not include its frame.
+        """
+        self._restart()
+        limit_step(self.results, number, start, end)
+
+    def keep_only(self, corrections: Sequence[Correction]) -> int:
+        """Undo, redo, delete and limit corrections until they are the first ones of a list; return their number."""
+        self._restart()
+        return keep_listed(self.results, corrections)
+
+    def list_changed_frames(self, number: int) -> list[tuple[int, int]]:
+        """Return the first and the last index of each run of frames that a correction has changed so far."""
+        return list_changed_frames(self.results, number)
+
+    def prepare(self, position: int) -> Iterator[None]:
+        """Compute the features of a frame for quicker clicks, near its objects and then all over; yields after each."""
+        mask = self._workspace.read_layers(position).mask
+        for around in mask, np.zeros_like(mask):
+            self._workspace.open_tracker(position).close_up(position, around)
+            yield
+
+    def mask(self, position: int, object_id: int | None = None) -> Mask:
+        """Return the mask of one object or of all in a frame as it is now, bool [H, W]."""
+        layers = Layers(self.results, position, self._workspace.frame_shape)
+        mask = layers.mask
+        for correction in self.results.corrections:
+            if correction.mask and correction.frame == self.results.frame_times[position].index:
+                # The map has fewer pixels than were painted.
+                mask = paint_alpha(mask * np.uint8(255), correction, Layers(self.results, position).mask) > 127
+        return mask if object_id is None else mask & (layers.owners == object_id)
+
+    def masks(self, object_id: int | None = None) -> Iterator[Mask]:
+        """Finish tracking, then yield the mask of one object or of all in each frame, bool [H, W]."""
+        self.finish()
+        return (self.mask(position, object_id) for position in range(len(self.results)))
+
+    def _run(self) -> Iterator[int]:
+        self._renew_unfinished()
+        for number, step in enumerate(self.results.steps):
+            if step.has_patches and not step.is_complete:
+                yield from spread_correction(self._workspace, number)
+                self._done = 0
+        self._restart()
+
+    def _renew_unfinished(self) -> None:
+        """Apply the corrections again that were stopped halfway in results of format 2, which lack their targets."""
+        steps, unfinished = self.results.steps, list[Correction]()
+        while steps[-1].correction and not (steps[-1].has_patches or steps[-1].is_complete):
+            unfinished.insert(0, steps[-1].correction)
+            undo_step(self.results)
+        for correction in unfinished:
+            apply_correction(self._workspace, correction)
+
+    def _restart(self) -> None:
+        self._work, self._done = None, 0

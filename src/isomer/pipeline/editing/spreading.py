@@ -1,0 +1,96 @@
+"""Carry a correction from its frame to the others in its range.
+
+That depends only on its targets and on the steps before it. So it ends the same, however often it is interrupted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain, zip_longest
+
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask
+from isomer.objects.geometry import coverage
+from isomer.pipeline.editing.drawing import draw_flaw, draw_object, soften
+from isomer.pipeline.editing.following import FlawFollower
+from isomer.pipeline.editing.marks import find_corrected_pixels, spare_marks
+from isomer.pipeline.editing.target import Change, Target
+from isomer.pipeline.editing.workspace import Workspace
+from isomer.pipeline.results import Results
+from isomer.pipeline.results.history import add_patch, commit_steps
+from isomer.pipeline.results.patch import Patch
+
+_Patches = Iterator[tuple[int, Patch]]
+
+
+def spread_correction(workspace: Workspace, number: int) -> Iterator[int]:
+    """Complete the step of a correction; yield the position of each frame once its patch is stored."""
+    results = workspace.results
+    step, before = results.steps[number], results.at_step(number - 1)
+    for target in map(Target.from_dict, step.targets or ()):
+        positions = list_range(results, number)
+        later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
+        spread = _track_object if target.is_whole else _follow_flaw
+        sides = spread(workspace, number, target, later, earlier)
+        for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # outward, in turn
+            if position in positions:
+                marks = find_corrected_pixels(before, position, patch.added.shape)
+                add_patch(results, number, position, spare_marks(patch, marks))
+                yield position
+    step.is_complete = True
+    commit_steps(results)
+
+
+def list_range(results: Results, number: int) -> range:
+    """Return the positions of the frames that a correction may change."""
+    correction = results.corrections[number - 1]
+    shot = results.shot_at(results.position_of(correction.frame))
+    included = [position for position in shot if correction.includes(results.frame_times[position].index)]
+    return range(included[0], included[-1] + 1)
+
+
+def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range, earlier: range) -> list[_Patches]:
+    """Return the patches of a flaw on both sides of its frame."""
+    adds, correction = target.change is Change.ADD, workspace.results.corrections[number - 1]
+    first = workspace.read_layers(target.position, number - 1)
+    is_faint = not adds and coverage(first.mask, target.mask) < 0.5
+    has_bystanders = not adds and coverage(first.mask & ~first.main_mask, target.mask) > 0.5
+
+    def read_mask(position: int, step: int = number - 1) -> Mask:
+        layers = workspace.read_layers(position, step, has_bystanders)
+        return layers.mask | layers.leftovers if is_faint else layers.mask
+
+    def follow(positions: range, is_patient: bool) -> _Patches:
+        for position, flaw in follower.follow(positions[1:], read_mask, is_patient):
+            layers = workspace.read_layers(position, number - 1)
+            if not adds and target.object_id:
+                flaw = flaw & layers.mask_of(target.object_id)
+            yield position, draw_flaw(layers, target, flaw)
+
+    if len(later) < 2 and len(earlier) < 2:
+        return []
+    shot, corrected = workspace.open_tracker(target.position).shot, read_mask(target.position, number)
+    follower = FlawFollower(workspace.sam, shot, target.position, target.mask, corrected, adds)
+    return [follow(later, correction.end is not None), follow(earlier, correction.start is not None)]
+
+
+def _track_object(workspace: Workspace, number: int, target: Target, later: range, earlier: range) -> list[_Patches]:
+    """Return the patches of a whole object on both sides of its frame."""
+    tracker, first = workspace.open_tracker(target.position), workspace.read_layers(target.position, number - 1)
+    # If it vanishes, SAM 2 may go over to a neighbor. The objects that are apart from it here stay as they are.
+    other_ids = first.list_others(target.mask)
+
+    def read_stored(position: int) -> Mask:
+        return workspace.read_layers(position, number - 1).mask_of(target.object_id)
+
+    def track(positions: range) -> _Patches:
+        for position, probability, _ in tracker.track(target.mask, positions, read_stored):
+            layers = workspace.read_layers(position, number - 1)
+            resized = resize_map(probability, *layers.shape)
+            yield position, draw_object(layers, target, resized, layers.mask_of(*other_ids))
+
+    sides = [track(later), track(earlier)]
+    if not workspace.results.corrections[number - 1].changes_frame:  # redrawing has not changed any frame yet
+        patch = draw_object(first, target, soften(target.mask), first.mask_of(*other_ids))
+        sides.insert(0, iter([(target.position, patch)]))
+    return sides

@@ -1,0 +1,197 @@
+"""Corrections as steps of results. Undoing, restoring, deleting and shortening one needs no network."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+import cv2
+import numpy as np
+
+from isomer.errors import InputError
+from isomer.media.labels import resize_labels
+from isomer.objects.corrections import Correction
+from isomer.objects.tracked_object import objects_in, update_objects
+from isomer.pipeline.results.patch import Patch
+from isomer.pipeline.results.results import Results
+from isomer.pipeline.results.step import Step
+
+
+def begin_step(results: Results, correction: Correction, *, has_patches: bool = True) -> Step:
+    """Begin the step of a correction; undone steps can no longer be restored."""
+    drop_undone(results)
+    folder = 1 + max(step.folder for step in results.steps)
+    step = Step(correction, folder, [] if has_patches else None, results.steps[-1].objects)
+    results.remove_files(step)  # a crash may have left some
+    results.steps.append(step)
+    return step
+
+
+def add_patch(results: Results, number: int, position: int, patch: Patch) -> None:
+    """Add to what a step changes in a frame."""
+    stored = results.read_patch(number, position)
+    results.store_patch(number, position, stored.join(patch) if stored else patch)
+
+
+def commit_steps(results: Results) -> None:
+    """Describe the objects again wherever labels have changed, and store the steps."""
+    times = results.frame_times
+    for number, step in enumerate(results.steps):
+        if step.is_described:
+            continue
+        after = results.at_step(number)
+        if step.correction:
+            before = results.at_step(number - 1)
+            # The corrected frame comes first, as the best frame of a new object.
+            corrected = results.position_of(step.correction.frame)
+            positions = sorted(results.changed_positions(number), key=corrected.__ne__)
+            step.objects = update_objects(before.steps[-1].objects, times, before.labels, after.labels, positions)
+        else:
+            step.objects = objects_in(after.labels, times)
+        step.is_described = True
+    results.store_steps()
+
+
+def undo_step(results: Results) -> None:
+    """Take back the last correction; raises InputError if there is none."""
+    if not results.corrections:
+        raise InputError("no correction to undo")
+    results.undone.insert(0, results.steps.pop())
+    commit_steps(results)
+
+
+def redo_step(results: Results) -> None:
+    """Restore the correction that was undone last; raises InputError if there is none."""
+    if not results.undone:
+        raise InputError("no correction to redo")
+    step = results.undone.pop(0)
+    step.is_described &= not step.has_patches  # the steps before may have reached more frames since
+    results.steps.append(step)
+    commit_steps(results)
+
+
+def delete_step(results: Results, number: int) -> None:
+    """Delete a correction, given its number from 1. The later ones keep their patches."""
+    check_number(number, len(results.corrections))
+    drop_undone(results)
+    if number < len(results.corrections):
+        _turn_into_patches(results, number)
+    deleted = results.steps.pop(number)
+    for step in results.steps[number:]:
+        step.is_described = False
+    commit_steps(results)
+    results.remove_files(deleted)
+
+
+def limit_step(results: Results, number: int, start: int | None, end: int | None) -> None:
+    """Give a correction another range. If that reaches further than it was followed, its step becomes incomplete."""
+    check_number(number, len(results.corrections))
+    step, indices = results.steps[number], [frame.index for frame in results.frame_times]
+    assert step.correction
+    old, new = step.correction, replace(step.correction, start=start, end=end)
+    if not new.includes(new.frame):
+        raise InputError(f"correction {number}: its range must include its frame, {new.frame}")
+    drop_undone(results)
+    _turn_into_patches(results, number)
+    changed = [indices[position] for position in results.changed_positions(number)] or [old.frame]
+    reaches_earlier = start != old.start and (start is None or start < changed[0])
+    reaches_later = end != old.end and (end is None or end > changed[-1])
+    # Without a limit, following may end sooner than it did. So that side is cleared, and followed again.
+    first = old.frame if reaches_earlier else start
+    last = old.frame if reaches_later else end
+    kept = replace(old, start=first, end=last) if step.targets else new
+    step.correction = new
+    step.is_complete &= not (reaches_earlier or reaches_later)
+    for position in results.changed_positions(number):
+        if not kept.includes(indices[position]):
+            results.store_patch(number, position, None)
+    commit_steps(results)
+
+
+def keep_listed(results: Results, listed: Sequence[Correction]) -> int:
+    """Undo, redo, delete and limit steps, until they are the first ones of a list of corrections; return their number.
+
+    The rest of the list has no steps yet, or has been edited. It has to be applied.
+    """
+    for number, correction in enumerate(listed, start=1):
+        matches = [_has_marks(step, correction) for step in results.steps[number:]]
+        if any(matches):
+            for _ in range(matches.index(True)):
+                delete_step(results, number)
+        else:
+            _undo_until(results, number - 1)
+            if not (results.undone and _has_marks(results.undone[0], correction)):
+                return number - 1
+            redo_step(results)
+        stored = results.corrections[number - 1]
+        if (stored.start, stored.end) != (correction.start, correction.end):
+            limit_step(results, number, correction.start, correction.end)
+    _undo_until(results, len(listed))
+    return len(listed)
+
+
+def has_listed(results: Results, listed: Sequence[Correction]) -> bool:
+    """Return whether results have the steps of these corrections, and no others."""
+    stored_ranges, ranges = ([(c.start, c.end) for c in each] for each in (results.corrections, listed))
+    return stored_ranges == ranges and all(map(_has_marks, results.steps[1:], listed))
+
+
+def check_number(number: int, count: int) -> None:
+    """Raise InputError unless a number is that of one of so many corrections."""
+    if not 1 <= number <= count:
+        remedy = {0: "there is none", 1: "use 1"}.get(count, f"use 1 to {count}")
+        raise InputError(f"correction {number}: no such correction; {remedy}")
+
+
+def list_changed_frames(results: Results, number: int) -> list[tuple[int, int]]:
+    """Return the first and the last index of each run of frames that a correction has changed."""
+    check_number(number, len(results.corrections))
+    runs = groupby(enumerate(results.changed_positions(number)), key=lambda item: item[1] - item[0])
+    indices = [[results.frame_times[position].index for _, position in run] for _, run in runs]
+    return [(run[0], run[-1]) for run in indices]
+
+
+def _has_marks(step: Step, correction: Correction) -> bool:
+    """Return whether a step is that of a correction, whatever its range."""
+    assert step.correction
+    compared = replace(correction, start=step.correction.start, end=step.correction.end)
+    if not step.targets and not step.correction.select:  # steps of format 2 did not store it
+        compared = replace(compared, select=False)
+    return json.dumps(compared.to_dict()) == json.dumps(step.correction.to_dict())
+
+
+def _undo_until(results: Results, count: int) -> None:
+    while len(results.corrections) > count:
+        undo_step(results)
+
+
+def drop_undone(results: Results) -> None:
+    """Delete the steps that could be restored."""
+    dropped, results.undone = results.undone, []
+    commit_steps(results)
+    for step in dropped:
+        results.remove_files(step)
+
+
+def _turn_into_patches(results: Results, first: int) -> None:
+    """Replace the whole frames of the corrections from a number on by their differences, which can stand alone."""
+    for number in reversed(range(first, len(results.steps))):  # each is compared with the one before, as that is stored
+        if not (step := results.steps[number]).has_patches:
+            for position, patch in _compare_steps(results, number):
+                results.store_patch(number, position, patch)
+            step.targets, step.is_complete = [], True
+            drop_undone(results)
+
+
+def _compare_steps(results: Results, number: int) -> Iterator[tuple[int, Patch]]:
+    before, after = results.at_step(number - 1), results.at_step(number)
+    for position in results.changed_positions(number):
+        values, main = after.maps[position], after.main_maps[position]
+        size, shape = values.shape[::-1], values.shape
+        old_values, old_main = cv2.resize(before.maps[position], size), cv2.resize(before.main_maps[position], size)
+        labels, old_labels = resize_labels(after.labels[position], shape), resize_labels(before.labels[position], shape)
+        is_raised = (values > old_values) | (cv2.resize(main, size) > old_main)
+        removed = (255 - values) * (values < old_values)
+        yield position, Patch(values * is_raised, np.asarray(removed, np.uint8), labels * (labels != old_labels))

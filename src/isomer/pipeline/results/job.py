@@ -1,0 +1,10 @@
+"""The place of the results in the folder of a server job."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+
+def job_results(folder: Path) -> Path:
+    """Return the folder of a job's `Results`; one of format 1 has none before `isomer.pipeline.storage.migration`."""
+    return folder / "masks"

@@ -1,0 +1,99 @@
+"""What the loop needs to go on in the middle of a video, with exactly the maps of a run that was never stopped.
+
+It goes on at an anchor. Every stage but the tracker has a bounded memory, so it only has to read some earlier frames
+again. The tracker's memory has no bound, so its state is stored, without the networks and the frames. No pixels
+reach the disk, because they may show whom the output hides: a state only names its frames, and they are read again.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from itertools import islice
+from pathlib import Path
+
+from isomer.flow import ANCHOR_INTERVAL
+from isomer.flow.network_input import CandidateFrame
+from isomer.masks import Probability
+from isomer.media import Frame
+from isomer.objects.rules import TRACKING
+from isomer.objects.tracking.tracked_frames import MAX_DELAY, TrackerState
+from isomer.options import QualityPreset
+from isomer.pipeline.maps.key_intervals import KeyFrame
+from isomer.system.records import list_given, load_record, save_record
+
+SaveState = Callable[[int, Callable[[Path], None]], object]
+"""Takes the position at which a run can go on, and a function that writes the tracker's state for that to a file."""
+
+_PACKAGES = "isomer.flow.", "isomer.runtime.networks.", "isomer.objects.", "isomer.pipeline."
+_LINES_REACH = 64  # earlier frames on which the ropes of a frame depend
+_MAX_INTERVAL = MAX_DELAY - TRACKING.look_ahead  # frames that the tracker finishes at once within a shot
+
+
+def count_warm_up(preset: QualityPreset) -> int:
+    """Return the number of frames that the loop has to read before the one at which it goes on."""
+    return (4 if preset.has_ropes else 2) * ANCHOR_INTERVAL
+
+
+def create_saver(
+    save: SaveState, start: int, preset: QualityPreset, shared: Mapping[str, object]
+) -> Callable[[TrackerState], None]:
+    """Return a function that is offered the tracker's state before each frame, and saves some.
+
+    Args:
+        save: Stores a state.
+        start: Position at which this run has begun.
+        preset: Values of the tracker.
+        shared: The networks and functions to which a state may refer, by name.
+    """
+    reach, step = (_LINES_REACH, ANCHOR_INTERVAL) if preset.has_ropes else (1, 2 * ANCHOR_INTERVAL)  # 1: a median
+    names = {id(value): name for name, value in shared.items()}
+
+    def name(value: object) -> str | None:
+        return _name_frame(value) if isinstance(value, (Frame, CandidateFrame)) else names.get(id(value))
+
+    def offer(state: TrackerState) -> None:
+        nonlocal start
+        exact = state.finished + reach  # the first frame whose maps it would give exactly
+        if exact + _MAX_INTERVAL > start + step:  # the next interval may end beyond that anchor
+            start = math.ceil(exact / ANCHOR_INTERVAL) * ANCHOR_INTERVAL
+            save(start, partial(save_record, value=state, packages=_PACKAGES, name=name))
+
+    return offer
+
+
+def restore_state(
+    file: Path, candidates: Iterator[CandidateFrame], first_position: int, shared: Mapping[str, object]
+) -> tuple[TrackerState, Iterator[CandidateFrame]]:
+    """Return a saved state, with the frames that wait in it, and the frames that it takes next."""
+    numbered = enumerate(candidates, first_position)
+
+    def provide(names: set[str]) -> dict[str, object]:
+        found = dict(shared)
+        while names - found.keys():
+            _, candidate = next(numbered)
+            found |= {name: item for item in (candidate, candidate.frame) if (name := _name_frame(item)) in names}
+        return found
+
+    state: TrackerState = load_record(file, _PACKAGES, provide)
+    first = state.position
+    return state, (candidate for position, candidate in numbered if position >= first)
+
+
+def list_needed_frames(file: Path) -> list[int]:
+    """Return the indices of the frames that `restore_state` has to get for a saved state."""
+    return [int(name.split()[1]) for name in list_given(file) if name.startswith(("frame ", "candidate "))]
+
+
+def skip_to_second_anchor(keys: Iterator[tuple[KeyFrame, Probability]]) -> Iterator[tuple[KeyFrame, Probability]]:
+    """Yield the key frames of a run without the tracker from their second anchor on, without the frames before it."""
+    for key, probability in islice(keys, 1, None):
+        if key.is_anchor:
+            yield key._replace(distance=1), probability
+            break
+    yield from keys
+
+
+def _name_frame(item: Frame | CandidateFrame) -> str:
+    return f"frame {item.index}" if isinstance(item, Frame) else f"candidate {item.frame.index}"

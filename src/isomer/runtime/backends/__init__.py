@@ -1,0 +1,1 @@
+"""The libraries that compute a network: OpenVINO, ONNX Runtime and PyTorch."""
