@@ -7,9 +7,8 @@ without squeeze-and-excitation.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, ClassVar, NamedTuple, cast
+from typing import ClassVar, NamedTuple
 
-import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
@@ -17,33 +16,6 @@ from isomer.model.encoders.encoder import Encoder
 from isomer.model.hidden import HiddenBlock
 
 _EXPANSION = 6
-
-
-class DepthwiseConv2d(torch.autograd.Function):
-    """Depthwise convolution of stride 1 with a faster gradient on CPUs than PyTorch's, which takes most of a step.
-
-    The gradient of a kernel is the input of its channel, convolved with the gradient of the output, so each channel of
-    each image is a group. For 5x5 kernels and small maps this is up to ten times as fast as PyTorch 2.13, for 48x48
-    maps about as fast.
-    """
-
-    @staticmethod
-    def forward(ctx: Any, x: Tensor, weight: Tensor, bias: Tensor) -> Tensor:
-        """Convolve [B, C, H, W] with kernels [C, 1, k, k], k odd, to [B, C, H, W]."""
-        ctx.save_for_backward(x, weight)
-        return F.conv2d(x, weight, bias, padding=weight.shape[2] // 2, groups=len(weight))
-
-    @staticmethod
-    def backward(ctx: Any, grad: Tensor) -> tuple[Tensor, Tensor, Tensor]:
-        """Return the gradients of the three arguments of `forward`."""
-        x, weight = ctx.saved_tensors
-        batch, channels, height, width = x.shape
-        padding, groups = weight.shape[2] // 2, batch * channels
-        grad_x = F.conv2d(grad, weight.flip(2, 3), padding=padding, groups=channels)
-        images = x.contiguous().view(1, groups, height, width)
-        kernels = grad.contiguous().view(groups, 1, height, width)
-        grad_weight = F.conv2d(images, kernels, padding=padding, groups=groups).view(batch, *weight.shape).sum(0)
-        return grad_x, grad_weight, grad.sum((0, 2, 3))
 
 
 class SameConv(nn.Conv2d):
@@ -65,14 +37,7 @@ class SameConv(nn.Conv2d):
         if self.stride[0] == 2:
             after = self.kernel_size[0] // 2
             x = F.pad(x, (after - 1, after, after - 1, after))
-        if self._is_slow_to_train(x):
-            return cast("Tensor", DepthwiseConv2d.apply(x, self.weight, self.bias))  # type: ignore[no-untyped-call]
         return super().forward(x)
-
-    def _is_slow_to_train(self, x: Tensor) -> bool:
-        is_large = self.groups == self.out_channels > 1 and self.kernel_size[0] > 3 and self.stride[0] == 1
-        is_trained = self.training and torch.is_grad_enabled() and self.weight.requires_grad
-        return is_large and is_trained and x.device.type == "cpu" and not torch.is_autocast_enabled("cpu")
 
 
 class _Separable(nn.Module):
