@@ -69,7 +69,8 @@ def read_labels(path: Path) -> dict[str, NDArray[np.uint8]]:
 @pytest.mark.parametrize("format_name", ["palette", "coco", "youtube-vis"])
 def test_objects_and_names_survive_formats_with_object_ids(palette: Path, tmp_path: Path, format_name: str) -> None:
     path = tmp_path / OUTPUT_NAMES[format_name]
-    assert tuple(convert_masks(palette, path, formats=[format_name])) == ((path,), COUNT)
+    summary = convert_masks(palette, path, formats=[format_name])
+    assert (summary.outputs, summary.frames) == ((path,), COUNT)
     labels_by_name = read_labels(path)
     assert list(labels_by_name) == ["walk8", "walk9", "walk10", "walk11"]
     for index, labels in enumerate(labels_by_name.values()):

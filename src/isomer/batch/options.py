@@ -20,7 +20,7 @@ from isomer.options.output_settings import output_settings
 _NOT_IN_OUTPUTS = ("quality", "backend", "device", "batch", "ahead", "max_pixels", "reuse", "shard")
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class BatchOptions(VideoOptions):
     """Options of a batch: those of `isomer.segment_video`, and how long videos are split.
 

@@ -219,7 +219,7 @@ class BatchWorker:
         count = write([(OUTPUT_FORMATS[name], path) for name, path in paths.items()])
         if count.to_check:
             warnings.warn(f"{video.path.name}: {describe_check(count.to_check)}", stacklevel=2)
-        return VideoResult(tuple(map(str, paths.values())), int(count))
+        return VideoResult(tuple(map(str, paths.values())), count.total)
 
 
 def _name_video(video: Video, error: str) -> str:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from isomer.errors import InputError
 from isomer.media.annotations.mask_sequences import ImageMasks
@@ -40,25 +40,14 @@ _FORMATS = {
 """Default output format without layers, by the suffix of the output; "" is a folder."""
 
 
-class ConversionSummary(int):
-    """Number of converted frames, with the outputs; the first release returned the number alone."""
+@dataclass(frozen=True)
+class ConversionSummary:
+    """Result of `convert_masks`; the attributes are those of `isomer.pipeline.Summary`."""
 
-    outputs: tuple[Path, ...]  # the files and folders written, in the order of their formats
-    frames_to_check: tuple[int, ...] | None = None  # as in `isomer.Summary`
-    replaced: tuple[Path, ...] = ()  # as in `isomer.Summary`
-
-    def __new__(cls, frames: int, outputs: tuple[Path, ...] = ()) -> ConversionSummary:  # noqa: D102
-        summary = super().__new__(cls, frames)
-        summary.outputs = outputs
-        return summary
-
-    @property
-    def frames(self) -> int:
-        """Number of frames as a plain integer."""
-        return int(self)
-
-    def __iter__(self) -> Iterator[Any]:
-        return iter((self.outputs, self.frames))
+    outputs: tuple[Path, ...]
+    frames: int
+    frames_to_check: tuple[int, ...] | None
+    replaced: tuple[Path, ...]
 
 
 @show_keywords(LayerKeywords)
@@ -104,6 +93,9 @@ def convert_masks(
         bars: Whether to find the black or blurred bars of `video`, and draw inside them.
         **options: Those of `isomer.options.layer_options.LayerOptions`.
 
+    Returns:
+        The `outputs` and the number of `frames`, with `frames_to_check` and `replaced` as in `isomer.pipeline.Summary`.
+
     Raises:
         InputError: An input, an output or an option is invalid; nothing is written.
     """
@@ -148,9 +140,7 @@ def convert_masks(
     frames = warn_if_empty(frames, chosen.threshold, str(opened_masks.path))
     render_options = RenderOptions.from_options(chosen, source)
     count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
-    summary = ConversionSummary(count, paths)
-    summary.frames_to_check, summary.replaced = count.to_check, replaced
-    return summary
+    return ConversionSummary(paths, count.total, count.to_check, replaced)
 
 
 def _choose_formats(options: VideoOptions, output: str | Path | None, *, has_video: bool) -> Sequence[str]:
@@ -166,5 +156,5 @@ def _choose_formats(options: VideoOptions, output: str | Path | None, *, has_vid
     suffix = "" if Path(output).is_dir() else Path(output).suffix.lower()
     if suffix not in _FORMATS:
         raise InputError(f"{output}: no format has this suffix; use another, or choose a format")
-    is_cutout = suffix == ".mov" and not is_given(options.background)  # with a title too, as in released versions
+    is_cutout = suffix == ".mov" and not is_given(options.background)  # with a title too
     return names if has_layers and not is_cutout else [_FORMATS[suffix]]

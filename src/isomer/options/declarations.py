@@ -7,7 +7,7 @@ the server and a batch offer the same ones. An option that is None by default ha
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import KW_ONLY, dataclass, fields, replace
+from dataclasses import dataclass, fields, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -47,7 +47,7 @@ def _preset_text(name: str) -> str:
     return f"{default}; {', '.join(others)}" if others else str(default)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class SegmenterOptions(OptionGroup):
     """Options of `isomer.Segmenter`: how frames become probability maps."""
 
@@ -165,7 +165,6 @@ class SegmenterOptions(OptionGroup):
         unit=" pixels",
         default_text=f"{_preset_text('detail')}; the paper's networks: 0",
     )
-    _: KW_ONLY  # as all later options must be, so that none moves those of released versions, or of a subclass
     tracking: int | None = option(
         None,
         "keep masks steady by tracking objects on close-ups of N x N pixels: 448, 672 or 896; 0 turns it off",
@@ -227,7 +226,7 @@ class MaskAdjustments(OptionGroup):
     )
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
     """Options of `isomer.segment_video`: how a video becomes output files."""
 
@@ -288,7 +287,6 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
     )
     names: bool = option(False, "give each object an ID and a name: person, dog, ...; downloads a detector once")
     commercial: bool = option(False, "refuse models and projects whose weights are not known to allow paid work")
-    _: KW_ONLY
     reuse: bool = option(
         False, "keep the masks in the cache, and use those of an earlier run on the same video, also of a stopped one"
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import unicodedata
 from collections.abc import Sequence
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -75,11 +75,10 @@ def _place(description: str, default: str) -> Any:
     )
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class LayerOptions(OptionGroup):
     """The layers of cutouts and composites. From the back, they are background, `behind`, title, rim and object."""
 
-    _: KW_ONLY
     invert: bool = option(False, "swap the object and its surroundings")
     untouched: Sequence[str | Sequence[int]] = option(
         (),

@@ -11,7 +11,7 @@ from isomer.options.object_names import find_name, suggest_names
 
 SelectionRule = Literal["largest", "longest", "center", "all"]
 
-_OLD_RULES = {"centre": "center"}  # new names of rules by those of released versions
+_STORED_SPELLINGS = {"centre": "center"}  # a batch that resumes compares its rules with those in its manifest
 
 
 @dataclass(frozen=True)
@@ -81,7 +81,7 @@ def parse_selector(text: str) -> ObjectSelector:
     Raises:
         ValueError: The text is none of these; the message says what is wrong.
     """
-    text = _OLD_RULES.get(text, text)
+    text = _STORED_SPELLINGS.get(text, text)
     if text in get_args(SelectionRule):
         return text  # type: ignore[return-value]
     if "@" in text:

@@ -129,4 +129,4 @@ def write_video(
             count = write_corrected(project, frames, outputs, options, point)
         else:
             count = segment_to_outputs(frames, outputs, options, at=point)
-    return Summary(paths, int(count), time.perf_counter() - started, count.to_check, replaced)
+    return Summary(paths, count.total, time.perf_counter() - started, count.to_check, replaced)

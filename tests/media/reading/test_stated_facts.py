@@ -126,7 +126,7 @@ def test_an_index_has_the_time_of_its_frame_at_a_variable_rate(tmp_path: Path) -
 def test_annotations_of_an_excerpt_return_to_their_frames(tmp_path: Path, name: str) -> None:
     video = encode(tmp_path / "clip.mp4", moving_images(20))
     with pytest.warns(UserWarning, match="of 20 frames"):
-        (file,), _ = convert_masks(write_masks(tmp_path / "masks", range(8, 12)), formats=[name], video=video)
+        [file] = convert_masks(write_masks(tmp_path / "masks", range(8, 12)), formats=[name], video=video).outputs
     with pytest.warns(UserWarning, match="4 of 20 frames"):
         convert_masks(file, tmp_path / "out", formats=["cutouts"], video=video)
     assert sorted(int(path.stem) for path in (tmp_path / "out").iterdir()) == [8, 9, 10, 11]

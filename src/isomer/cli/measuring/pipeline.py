@@ -182,7 +182,7 @@ class _Run:
         options = VideoOptions(**self._options)
         with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
             output = self._format, Path(folder) / f"clip{self._format.suffix}"
-            return write_outputs(frames, segment_frames(frames, options, self._stream), [output], options)
+            return write_outputs(frames, segment_frames(frames, options, self._stream), [output], options).total
 
     def time_parts(self) -> None:
         """Run the network alone, because timing its parts slows it down."""

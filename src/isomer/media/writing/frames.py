@@ -7,6 +7,7 @@ import warnings
 from collections.abc import Collection, Generator, Iterable, Sequence
 from contextlib import closing, suppress
 from pathlib import Path
+from typing import NamedTuple
 
 from isomer.media.bars import report_bars
 from isomer.media.drawing.placement import PixelBox
@@ -23,10 +24,11 @@ from isomer.system.steps import FITTING, REFINING, WRITING, advance, count_items
 _FRAMES_AHEAD = 4  # that may be segmented beyond the end of a sticker
 
 
-class FrameCount(int):
-    """Number of written frames. It is an integer, because released versions returned the number alone."""
+class FrameCount(NamedTuple):
+    """Number of written frames, and those that a user should look at."""
 
-    to_check: tuple[int, ...] | None = None  # see `list_frames_to_check`
+    total: int
+    to_check: tuple[int, ...] | None  # see `list_frames_to_check`
 
 
 def list_frames_to_check(writers: Iterable[OutputWriter]) -> tuple[int, ...] | None:
@@ -62,9 +64,8 @@ def write_all(
                 waiting = [writer for writer, (output, _) in zip(writers, outputs, strict=True) if output.shows_layers]
                 others = [writer for writer in writers if writer not in waiting]
                 frames = hold_back(frames, None if is_cropped else images, options, others)
-            count = FrameCount(write_frames(frames, waiting))
-    count.to_check = list_frames_to_check(writers)
-    return count
+            count = write_frames(frames, waiting)
+    return FrameCount(count, list_frames_to_check(writers))
 
 
 def _plan_writing(source: Source, output_count: int, options: RenderOptions) -> None:
