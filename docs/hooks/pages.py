@@ -11,16 +11,11 @@ from mkdocs.structure.pages import Page
 
 _ROOT = Path(__file__).parents[2]
 _CARDS = "<!-- cards -->"
-_QUALITIES = "<!-- qualities -->"
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
-    """Add the page of figures to the site, with the table of the README."""
+    """Add the page of figures and the notebook to the site."""
     figures = (_ROOT / "benchmarks" / "README.md").read_text(encoding="utf-8")
-    table = re.search(r"^\| \| take it .*?^$", (_ROOT / "README.md").read_text("utf-8"), re.MULTILINE | re.DOTALL)
-    assert table, "the README has no table of the qualities"
-    assert _QUALITIES in figures, "the page of figures has no place for the table of the qualities"
-    figures = figures.replace(_QUALITIES, table[0].replace("](docs/", "]("))
     files.append(File.generated(config, "benchmarks.md", content=figures.replace("](../docs/", "](")))
     files.append(File.generated(config, "quickstart.ipynb", abs_src_path=str(_ROOT / "examples" / "quickstart.ipynb")))
     return files
