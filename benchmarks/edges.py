@@ -7,7 +7,7 @@ The folder has each clip as `NAME.mp4` and its alpha as `NAME.alpha.mkv`; `alpha
 
 * *edge* is the mean error of alpha within 8 pixels of the true outline,
 * *flicker* the same of its change from frame to frame,
-* *flawed* the share of frames with a wrong spot, such as a hole, that holds a disk of a 60th of the frame's height.
+* *spotted* the share of frames with a wrong spot, such as a hole, that holds a disk of a 60th of the frame's height.
 
 The peer is RobustVideoMatting, which finds only people: `rvm_mobilenetv3_fp32.onnx` of its authors (GPL-3.0).
 `--mattes` takes photographs in `images` with their true `alpha`, and prints the sum of the absolute errors in
@@ -87,7 +87,7 @@ def read_truth(clip: Path) -> list[Image]:
 
 
 def score(alphas: Iterable[Image], truths: Iterable[Image]) -> NDArray[np.float64]:
-    """Return edge, flicker and flawed of a clip, in percent."""
+    """Return edge, flicker and spotted of a clip, in percent."""
     rows, before = [], None
     for alpha, truth in zip(alphas, truths, strict=True):
         error = (alpha.astype(np.float32) - truth) / 255
@@ -117,7 +117,7 @@ def enlarge_edge(cutout: Image, truth: Image) -> Image:
 
 def score_clips(clips: list[Path], methods: dict[str, Method], sheet: Path | None) -> None:
     """Print a row for each method and clip; the sheet has a column for each method."""
-    print("| | clip | edge | flicker | flawed |\n| --- | --- | --- | --- | --- |")
+    print("| | clip | edge | flicker | spotted |\n| --- | --- | --- | --- | --- |")
     columns = []
     for name, method in methods.items():
         rows, close_ups = {}, []
@@ -125,8 +125,8 @@ def score_clips(clips: list[Path], methods: dict[str, Method], sheet: Path | Non
             cutouts, truths = list(method(clip)), read_truth(clip)
             rows[clip.stem] = score((cutout[..., 3] for cutout in cutouts), truths)
             close_ups.append(enlarge_edge(cutouts[len(truths) // 2], truths[len(truths) // 2]))
-        for clip_name, (edge, flicker, flawed) in (rows | {"**mean**": np.mean(list(rows.values()), 0)}).items():
-            print(f"| {name} | {clip_name} | {edge:.1f} | {flicker:.1f} | {flawed:.0f} |", flush=True)
+        for clip_name, (edge, flicker, spotted) in (rows | {"**mean**": np.mean(list(rows.values()), 0)}).items():
+            print(f"| {name} | {clip_name} | {edge:.1f} | {flicker:.1f} | {spotted:.0f} |", flush=True)
         columns.append(cv2.putText(np.vstack(close_ups), name, (6, 22), cv2.FONT_HERSHEY_PLAIN, 1.4, (255, 255, 0)))
     if sheet:
         cv2.imwrite(str(sheet), cv2.cvtColor(np.hstack(columns), cv2.COLOR_RGB2BGR))

@@ -37,8 +37,9 @@ from isomer.media.images.files import read_gray, read_image, write_image
 from isomer.media.images.resize import network_size
 from isomer.model.fusion import SGST, ContextSharing
 from isomer.model.network import Isomer
+from isomer.objects.corrections import Correction
 from isomer.options import EDGES, QualityPreset, VideoOptions
-from isomer.pipeline import find_objects
+from isomer.pipeline import add_corrections, find_objects
 from isomer.runtime.uint8_network import Uint8Network
 
 sys.path.append(str(Path(__file__).parents[1] / "benchmarks"))
@@ -49,6 +50,7 @@ _IMAGES = Path(__file__).parent / "images"
 _SMALL, _LARGE = (427, 240), (640, 360)
 _GIF_SIZE, _GIF_STRIDE = (352, 198), 2  # of each half of the animation; they keep it below 1 MB
 _INDEX = 40  # of the example's frame that most figures show
+_CAR = slice(240, 480), slice(86, 513)  # rows and columns around the car in that frame
 
 _Image = NDArray[np.uint8]
 _Map = NDArray[np.float32]
@@ -189,6 +191,24 @@ def draw_tutorial(model: str) -> None:
             _save(f"tutorial_{name}.jpg", image if name == "sticker" else _resized(image, _LARGE))
         [overlay] = segment_video(project, Path(folder, "overlay.mp4")).outputs
         _save("tutorial_overlay.jpg", _resized(next(islice(open_frames(overlay), _INDEX, None)).image, _LARGE))
+
+
+def draw_correction(model: str) -> None:
+    """Show a later frame before and after the correction that the README and the tutorial make in the first one."""
+    with tempfile.TemporaryDirectory() as folder:
+        project, sunset = Path(folder, "car.isomer.json"), Path(folder, "sunset.png")
+        find_objects(_CLIP, VideoOptions(model=model), project)
+        write_image(sunset, _draw_sunset(*open_frames(_CLIP).size))
+
+        def compose(name: str) -> _Image:
+            options: dict[str, Any] = {"background": sunset, "start": _INDEX - 1, "end": _INDEX}
+            [written] = segment_video(project, Path(folder, name), formats=["composites"], **options).outputs
+            return read_image(max(written.glob("*.png")))[_CAR]
+
+        before = compose("before")
+        add_corrections(project, [Correction(frame=0, remove=((0.34, 0.69),))])
+        after = compose("after")
+    _grid("tutorial_correction.jpg", [[before, after]], [f"frame {_INDEX}", "after one click in frame 0"])
 
 
 def _draw_sunset(width: int, height: int) -> _Image:
@@ -367,6 +387,7 @@ def main() -> None:
     draw_before_and_after(arguments.model)
     draw_outputs(arguments.model)
     draw_tutorial(arguments.model)
+    draw_correction(arguments.model)
     draw_objects(arguments.model)
     draw_edges(arguments.model)
     draw_failures(arguments.model)

@@ -12,6 +12,7 @@ import inspect
 import re
 from collections import Counter
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any, NamedTuple
@@ -53,20 +54,18 @@ API = {
 _NOTE = "<!-- Written by docs/reference.py. Change the code, and run it again. -->"
 _COMMANDS_INTRODUCTION = """\
 `isomer clip.mp4` is short for `isomer segment clip.mp4`. `isomer COMMAND --help` lists the main options of a command,
-and `--help-all` lists all of them. On this page, options that several commands have stand once, under
-[Shared options](#shared-options).
+and `--help-all` lists all of them. Options that several commands have are under [Shared options](#shared-options).
 
 * On a terminal, Isomer asks before it replaces a file that you have named, and a default name that is taken gets a
   number: `clip_overlay-2.mp4`. Without a terminal, it replaces a file that you have named and its own earlier outputs,
-  and says so in the last line of standard error. Other files and corrections give way only to `--overwrite`.
+  and says so in the last line of standard error. To replace other files or corrections, add `--overwrite`.
 * One bar covers all steps of a command. It names the step, and gives the time left once the speed is steady. Without
   a terminal, you get a line every ten seconds.
 * `-q` prints only warnings and errors. `-v` also prints debug messages and tracebacks.
 * With `--json`, standard output is one JSON object, such as `{"outputs": ["masks"], "frames": 72, "seconds": 2.9}`.
 
-To let your shell complete commands and options, run `pip install ".[completion]"`. For bash, write the output of
-`isomer completion bash` to `~/.local/share/bash-completion/completions/isomer`. For zsh, write that of
-`isomer completion zsh` to a file `_isomer` in a folder of `$fpath`."""
+To let your shell complete commands and options, run `pip install ".[completion]"`. Then follow
+[`isomer completion`](#isomer-completion)."""
 _EVERYWHERE = {"--help", "--help-all", "--quiet", "--verbose"}
 
 
@@ -80,10 +79,10 @@ class _Row(NamedTuple):
 def describe_commands() -> Iterator[str]:
     """Yield the paragraphs of the page of commands."""
     yield from ("# Commands", _NOTE, _COMMANDS_INTRODUCTION)
-    [commands] = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
-    rows = {name: _list_rows(parser) for name, parser in commands.choices.items()}
+    parsers = _list_parsers()
+    rows = {name: _list_rows(parser) for name, parser in parsers.items()}
     shared = _find_shared_rows(rows)
-    for name, parser in commands.choices.items():
+    for name, parser in parsers.items():
         yield from (f"## isomer {name}", _escape(inspect.cleandoc(parser.description or "")))
         if own_rows := [row for row in rows[name] if row not in shared]:
             yield _format_table(own_rows)
@@ -95,6 +94,11 @@ def describe_commands() -> Iterator[str]:
             yield f"```text\n{parser.epilog}\n```"
     yield from ("## Shared options", "If a command's own table has one of these options, that table applies to it.")
     yield _format_table(shared)
+
+
+def _list_parsers() -> dict[str, argparse.ArgumentParser]:
+    [commands] = (action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
+    return commands.choices
 
 
 def _list_rows(parser: argparse.ArgumentParser) -> list[_Row]:
@@ -146,11 +150,27 @@ def _describe(heading: str, name: str, target: Any) -> Iterator[str]:
     for paragraph in (inspect.getdoc(target) or "").split("\n\n"):
         title, _, body = paragraph.partition(":\n")
         if re.fullmatch("Args|Attributes|Returns|Raises|Yields", title):
-            items = (" ".join(item.split()) for item in re.split(r"\n {4}(?=\S+: )", f"\n{body}") if item)
+            items = [" ".join(item.split()) for item in re.split(r"\n {4}(?=\S+: )", f"\n{body}") if item]
+            own_items = [item for item in items if not _repeats_option(item)]
             yield f"**{title.replace('Args', 'Arguments')}**"
-            yield "\n".join("* " + _escape(re.sub(r"^(\S+): ", r"`\1`: ", item)) for item in items)
+            yield "\n".join("* " + _escape(re.sub(r"^(\S+): ", r"`\1`: ", item)) for item in own_items)
+            if own_items != items:
+                yield "The other arguments are the [options of the commands](cli.md#shared-options), with `_` for `-`."
         else:
             yield _escape(" ".join(paragraph.split()))
+
+
+def _repeats_option(item: str) -> bool:
+    """Return whether an item `name: text` says no more than the help of `isomer segment --name`."""
+    name, _, text = item.partition(": ")
+    help_text = _list_segment_helps().get(f"--{name.replace('_', '-')}")
+    return help_text is not None and help_text.replace("--", "").startswith(text.removesuffix("."))
+
+
+@cache
+def _list_segment_helps() -> dict[str, str]:
+    actions = _list_parsers()["segment"]._option_string_actions
+    return {flag: (action.help or "") % vars(action) for flag, action in actions.items()}
 
 
 def _spell_call(name: str, signature: inspect.Signature) -> str:

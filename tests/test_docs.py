@@ -128,6 +128,17 @@ def test_the_page_expects_the_relative_times_of_the_readme() -> None:
     assert f"RELATIVE_TIME = {{ {times} }}" in (ROOT / "src/isomer/serve/page/expected-time.js").read_text("utf-8")
 
 
+def test_the_readme_has_the_figures_of_the_benchmarks() -> None:
+    figures = (ROOT / "benchmarks" / "README.md").read_text(encoding="utf-8")
+    columns = []
+    for measure in ("flawed", "relative time", "peak memory, GB"):
+        [values] = re.findall(rf"^\| `whole` \| {measure} \| (.*) \|$", figures, re.MULTILINE)
+        columns.append(values.split(" | "))
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    rows = re.findall(r"\| ([\d.]+) % \| ([\d.]+) \| ([\d.]+) GB \|$", readme, re.MULTILINE)
+    assert rows == list(zip(*columns, strict=True))
+
+
 def test_all_output_formats_are_documented() -> None:
     page = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
     formats = page.split("\n## What is written\n")[1].split("\n## ")[0]
