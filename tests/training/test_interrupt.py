@@ -5,7 +5,8 @@ import signal
 
 import pytest
 
-from isomer.training.interrupt import STOP_SIGNALS, StopRequest
+from isomer.system.processes import STOP_SIGNALS
+from isomer.training.interrupt import StopRequest
 
 
 @pytest.mark.parametrize("signal_number", STOP_SIGNALS)

@@ -86,27 +86,14 @@ def segment_batch(
             folder, an output would replace another file, or Ray is not installed for `resources` that need it.
     """
     settings, resources = settings or BatchOptions(), resources or Resources()
-    with record_warnings() as recorded:
-        summary = _run_batch(inputs, output, settings, resources, retry_failed, overwrite, started, progress)
-    return replace(summary, warnings=tuple(map(str, recorded)))
-
-
-def _run_batch(
-    inputs: Sequence[str | Path],
-    output: str | Path,
-    settings: BatchOptions,
-    resources: Resources,
-    retry_failed: bool,
-    overwrite: bool,
-    started: Callable[[int], object],
-    progress: ProgressCallback,
-) -> BatchSummary:
-    warn_unused_options(settings, [OUTPUT_FORMATS[name] for name in settings.formats])
-    videos = find_videos(inputs, output)
-    if resources.address is not None or ((resources.workers or 1) > 1 and _has_several_tasks(len(videos), settings)):
-        require("several workers", "cluster", "ray")
-    output = Path(output).absolute()
-    with lock_folder(output):
+    with record_warnings() as recorded, ExitStack() as stack:
+        warn_unused_options(settings, [OUTPUT_FORMATS[name] for name in settings.formats])
+        videos = find_videos(inputs, output)
+        has_several_workers = (resources.workers or 1) > 1 and _has_several_tasks(len(videos), settings)
+        if resources.address is not None or has_several_workers:
+            require("several workers", "cluster", "ray")
+        output = Path(output).absolute()
+        stack.enter_context(lock_folder(output))
         if earlier_settings := read_settings(output / MANIFEST):
             settings = resume_options(settings, earlier_settings, output / MANIFEST, BATCH_MANIFEST)
         manifest = Manifest(output / MANIFEST, settings.output_settings())
@@ -119,22 +106,22 @@ def _run_batch(
             if has_removed_model(earlier_settings):
                 problem = "was begun with a model that no longer comes with Isomer"
                 remedy = f"finished videos stay, and the others get {settings.model or 'the default model'}"
-                warnings.warn(f"{output}: {problem}; {remedy}", stacklevel=3)
+                warnings.warn(f"{output}: {problem}; {remedy}", stacklevel=2)
             queue = TaskQueue(pending, manifest, settings.shard, resources.retries, output / _SHARD_FOLDER, progress)
-            workers = _choose_workers(len(pending), settings, resources)
-            with ExitStack() as stack, workers as run:  # the workers end before their partial files are removed
-                stack.callback(_clean_up, queue, manifest, settings)
+            stack.callback(_clean_up, queue, manifest, settings)  # once the workers have ended
+            with _choose_workers(len(pending), settings, resources) as run:
                 started(len(pending))
                 run(queue)
                 shutil.rmtree(output / _SHARD_FOLDER, ignore_errors=True)
     states = [manifest[video].state for video in videos]
-    done = [record for record in map(manifest.__getitem__, pending) if record.state is VideoState.done]
+    done = [manifest[video] for video in pending if manifest[video].state is VideoState.done]
     return BatchSummary(
         done=len(done),
         failed=states.count(VideoState.failed),
         skipped=states.count(VideoState.done) - len(done),
         frames=sum(record.frames for record in done),
         manifest=manifest.path,
+        warnings=tuple(map(str, recorded)),
     )
 
 

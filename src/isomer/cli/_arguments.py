@@ -165,7 +165,7 @@ def _add_option(group: argparse._ArgumentGroup, name: str, option: Option) -> No
     elif option.kind is bool:
         action = add(flag, action="store_true")
     elif name == "untouched":
-        action = add(flag, action=_Repeated, metavar=option.metavar)
+        action = add(flag, nargs=1, metavar=option.metavar)
     elif option.kind is tuple:
         action = add(flag, nargs="+", metavar=option.metavar)
     elif name == "title":
@@ -206,13 +206,6 @@ def _explain_format(text: str) -> str:
     if len(Path(text).parts) > 1 or Path(text).suffix:
         return f"{text} is not a format; to name the file: -o {text}"
     return ""
-
-
-class _Repeated(argparse.Action):
-    """Action for a flag that may be repeated; argparse's own cannot add to a tuple."""
-
-    def __call__(self, parser: object, namespace: argparse.Namespace, values: Any, flag: str | None = None) -> None:
-        setattr(namespace, self.dest, (*getattr(namespace, self.dest), values))
 
 
 class _Bounded(StoreValues):

@@ -27,7 +27,7 @@ class StoreValues(argparse.Action):
     def __call__(self, parser: object, namespace: argparse.Namespace, values: Any, flag: str | None = None) -> None:
         """Store the values of one flag."""
         earlier = getattr(namespace, self.dest, self.default)
-        is_repeated = flag is not None and self.nargs in ("+", "*") and earlier is not self.default
+        is_repeated = flag is not None and self.nargs in ("+", "*", 1) and earlier is not self.default
         setattr(namespace, self.dest, [*earlier, *values] if is_repeated else values)
 
 

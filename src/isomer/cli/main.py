@@ -304,12 +304,10 @@ def _drop_output() -> None:
 
 def _check_address_space() -> None:
     """Refuse a limit under which libraries crash, hang or print wrong errors while they load."""
-    try:
-        import resource
-    except ImportError:  # Windows has no such limit
-        return
-    limit, _ = resource.getrlimit(resource.RLIMIT_AS)
-    if 0 <= limit < _MIN_ADDRESS_SPACE:
+    from isomer.runtime.machine import resource_limit
+
+    limit = resource_limit("RLIMIT_AS")
+    if limit is not None and limit < _MIN_ADDRESS_SPACE:
         raise InputError(
             f"ulimit -v: {limit >> 20} MiB of address space is too little; raise it to {_MIN_ADDRESS_SPACE >> 20} MiB"
         )

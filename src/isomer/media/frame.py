@@ -171,3 +171,13 @@ def display_size(source: Source) -> tuple[int, int]:
     aspect = pixel_aspect(source)
     width, height = source.size
     return (round(width * aspect), height) if aspect > 1 else (width, round(height / aspect))
+
+
+def find_runs(indices: Iterable[int]) -> list[tuple[int, int]]:
+    """Return the first and the last frame of each run without a gap, in order."""
+    runs: list[tuple[int, int]] = []
+    for index in sorted(indices):
+        is_next = bool(runs) and index == runs[-1][1] + 1
+        first = runs.pop()[0] if is_next else index
+        runs.append((first, index))
+    return runs

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
-from itertools import groupby
 from typing import Any, Protocol
 
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.media.frame import find_runs
 from isomer.media.labels import object_ids, resize_labels
 from isomer.objects.geometry import box_around
 from isomer.options.object_names import CATEGORY_IDS
@@ -108,7 +108,7 @@ def describe_object(
         frames=len(positions),
         start=frame_times[min(positions)].time,
         end=frame_times[max(positions)].time,
-        spans=tuple((frame_times[first].index, frame_times[last].index) for first, last in _find_spans(positions)),
+        spans=tuple((frame_times[first].index, frame_times[last].index) for first, last in find_runs(positions)),
         area=total_area / len(positions),
         best_frame=frame_times[best_position].index,
         box=box_around(mask),
@@ -187,10 +187,3 @@ def update_object(
         best = max(visible, key=lambda position: (changed_areas.get(position, 0), -abs(position - best)))
     described = describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id)
     return replace(described, name=obj.name, holder=obj.holder, probably=obj.probably)
-
-
-def _find_spans(positions: Collection[int]) -> Iterator[tuple[int, int]]:
-    """Yield the first and the last position of each run without a gap."""
-    for _, run in groupby(enumerate(sorted(positions)), key=lambda item: item[1] - item[0]):
-        consecutive = [position for _, position in run]
-        yield consecutive[0], consecutive[-1]

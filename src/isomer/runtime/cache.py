@@ -14,7 +14,7 @@ import re
 import shutil
 import time
 import zlib
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import nullcontext, suppress
 from pathlib import Path
 from typing import TypeVar
@@ -25,7 +25,7 @@ import numpy as np
 from isomer.errors import reason
 from isomer.runtime.model_files import list_model_files
 from isomer.system.cache_folder import cache_folder
-from isomer.system.fingerprint import find_version, fingerprint, fingerprint_code
+from isomer.system.fingerprint import find_version, fingerprint, fingerprint_code, read_chunks
 from isomer.system.steps import mark_set_up
 
 T = TypeVar("T")
@@ -38,7 +38,6 @@ _CHECKSUMS = "checksums.txt"
 _PRUNABLE = re.compile(r"(openvino|onnx|coreml)(-[0-9a-f]+)+")
 _TEMPORARY = re.compile(r"\.[0-9a-f]{32}")
 _MAX_WRITING = 3600  # seconds after which an unfinished entry is that of a killed process
-_CHUNK = 2**18  # bytes of a file that are read at once, so that they stay in the processor's cache
 _BLOCK = 2**12  # bytes that are summed for a checksum
 
 _log = logging.getLogger(__name__)
@@ -139,14 +138,8 @@ def _list_checksums(folder: Path) -> bytes:
 def _compute_checksum(file: Path) -> int:
     """Return the CRC-32 of the sums of a file's blocks. It finds damage far faster than that of all bytes."""
     checksum = 0
-    for chunk in _read_chunks(file):
+    for chunk in read_chunks(file):
         end = len(chunk) - len(chunk) % _BLOCK
         sums = np.frombuffer(chunk, np.uint64, end // 8).reshape(-1, _BLOCK // 8).sum(1)
         checksum = zlib.crc32(sums.tobytes() + chunk[end:], checksum)
     return checksum
-
-
-def _read_chunks(file: Path) -> Iterator[bytes]:
-    with file.open("rb") as stream:
-        while chunk := stream.read(_CHUNK):
-            yield chunk

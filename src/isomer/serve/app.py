@@ -142,14 +142,7 @@ def _create_service_router(queue: JobQueue, lists_jobs: bool) -> APIRouter:
             stored_bytes=queue.store.stored_bytes,
             storage_limit_bytes=queue.store.max_bytes,
             retention_seconds=queue.limits.retention_seconds or None,
-            weights=[
-                Weights(
-                    name=spec.name,
-                    purpose=spec.purpose,
-                    license=spec.license,
-                )
-                for spec in NETWORKS.values()
-            ],
+            weights=[Weights.model_validate(spec, from_attributes=True) for spec in NETWORKS.values()],
             messengers={key: MessengerLimits(**messenger._asdict()) for key, messenger in MESSENGERS.items()},
         )
 

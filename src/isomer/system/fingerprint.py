@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import metadata
@@ -58,6 +58,13 @@ def find_version(package: str) -> str | None:
         return None
 
 
+def read_chunks(file: Path) -> Iterator[bytes]:
+    """Yield the content of a file in parts."""
+    with file.open("rb") as stream:
+        while chunk := stream.read(_CHUNK):
+            yield chunk
+
+
 def _describe_contents(files: Sequence[Path], in_place: bool) -> str:
     """Return a hash of the contents of files. Large ones are read once: the cache notes their hash with their state."""
     statuses = [file.stat() for file in files]
@@ -87,9 +94,8 @@ def _read_contents(files: Sequence[Path]) -> str:
     digests = []
     for file in files:
         digest = hashlib.sha256()
-        with file.open("rb") as stream:
-            while chunk := stream.read(_CHUNK):
-                digest.update(chunk)
+        for chunk in read_chunks(file):
+            digest.update(chunk)
         digests.append(digest.hexdigest())
     return _hash(digests)
 

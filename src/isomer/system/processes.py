@@ -19,7 +19,8 @@ import cv2
 
 from isomer.errors import ArgumentError, reason
 
-_SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
+STOP_SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
+"""Signals that stop a run; Windows has no SIGHUP."""
 _GRACE = 2.0  # seconds in which a worker can remove partial files
 
 
@@ -70,7 +71,7 @@ def exit_with_parent(parent: Connection, grace: float = 0) -> None:
 
 
 def _start_worker(parent: Connection) -> None:
-    for number in _SIGNALS:
+    for number in STOP_SIGNALS:
         if signal.getsignal(number) is not signal.SIG_IGN:  # nohup ignores some
             signal.signal(number, _exit_worker)
     exit_with_parent(parent, _GRACE)
@@ -79,6 +80,6 @@ def _start_worker(parent: Connection) -> None:
 
 def _exit_worker(*_: object) -> NoReturn:
     """Raise SystemExit, so that partial files are removed; the pool passes it on as the result of the task."""
-    for number in _SIGNALS:  # more signals must not interrupt that
+    for number in STOP_SIGNALS:  # more signals must not interrupt that
         signal.signal(number, signal.SIG_IGN)
     raise SystemExit(1)

@@ -32,9 +32,8 @@ from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
 from isomer.runtime.download import fetch_weights
 from isomer.runtime.machine import usable_cores
-from isomer.system.processes import exit_with_parent
+from isomer.system.processes import STOP_SIGNALS, exit_with_parent
 from isomer.training.config import ModelConfig, OptimizerConfig, SequencesConfig, TrainConfig
-from isomer.training.interrupt import STOP_SIGNALS
 from isomer.training.muon import Muon
 from isomer.training.pool import PooledSamples
 from isomer.training.published_samples import PublishedSamples

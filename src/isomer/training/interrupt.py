@@ -5,9 +5,7 @@ from __future__ import annotations
 import signal
 from types import FrameType
 
-# There is no SIGHUP on Windows.
-STOP_SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
-"""Signals that stop a run."""
+from isomer.system.processes import STOP_SIGNALS
 
 
 class StopRequest:

@@ -13,12 +13,11 @@ from isomer.datasets.synthetic.composer import compose, compose_still
 from isomer.datasets.synthetic.photographs import Photographs
 from isomer.datasets.synthetic.scene import Image
 from isomer.datasets.synthetic.scene_sampler import SceneSampler
-from isomer.errors import InputError
 from isomer.media.images.files import read_image
 from isomer.training.augmentation import add_clutter, degrade, random_crop, random_object_point, recolor, warp_image
 from isomer.training.config import TrainConfig
 from isomer.training.features import load_features
-from isomer.training.samples import Sample, TrainingSamples, draw_camera, estimate_flow_image
+from isomer.training.samples import Sample, TrainingSamples, draw_camera, estimate_flow_image, read_pair
 
 _FIRST_FRAMES = 64  # size of the pool at the first step
 # Further frames of all sizes that stay in use. A run that goes on without its cache computes only these again.
@@ -101,9 +100,7 @@ class PooledSamples(TrainingSamples):
         first_path = nearest[frame_rng.integers(len(nearest))][0]
         later = [second for pairs in by_step.values() for first, second in pairs if first == first_path]
         second_path = later[rng.integers(len(later))]
-        first, second, mask = read_image(first_path), read_image(second_path), video.mask(first_path)
-        if not first.shape[:2] == second.shape[:2] == mask.shape:
-            raise InputError(f"{first_path}: differs in size from the next frame or its mask; replace it")
+        first, second, mask = read_pair(video, first_path, second_path)
         focus = random_object_point(frame_rng, mask) if frame_rng.random() < data.close else None
         crop = random_crop(frame_rng, (mask.shape[1], mask.shape[0]), size, focus, data.zoom)
         mask = warp_image(mask, crop, size, nearest=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from pathlib import Path
 from typing import Any
 
 import cv2
@@ -56,7 +57,7 @@ class Batch:
         """Pickle the images as arrays: PyTorch sends tensors through shared memory, which is small in Docker."""
         arrays = (image.permute(0, 2, 3, 1).numpy() for image in (self.frame, self.flow, self.mask))
         features = None if self.features is None else self.features.numpy()
-        return _unpickle_batch, (*arrays, self.sources, self.skipped, features)
+        return _create_batch, (*arrays, self.sources, self.skipped, features)
 
     def pin_memory(self) -> Batch:
         """Return the batch in page-locked memory, so that a GPU can compute while it is copied."""
@@ -64,7 +65,7 @@ class Batch:
         return Batch(*images, self.sources, self.skipped, None if self.features is None else self.features.pin_memory())
 
 
-def _unpickle_batch(
+def _create_batch(
     frame: NDArray[np.uint8],
     flow: NDArray[np.uint8],
     mask: NDArray[np.uint8],
@@ -72,6 +73,8 @@ def _unpickle_batch(
     skipped: list[str],
     features: NDArray[np.float16] | None,
 ) -> Batch:
+    """Return the batch of images [B, H, W, C]."""
+    # Channels stay last in memory, the fastest layout for convolutions on CPU and tensor cores.
     frames, flows, masks = (torch.from_numpy(image).permute(0, 3, 1, 2) for image in (frame, flow, mask))
     return Batch(frames, flows, masks, sources, skipped, None if features is None else torch.from_numpy(features))
 
@@ -185,9 +188,7 @@ class TrainingSamples(Dataset[Sample]):
         video, by_step = self.videos[index], self._pairs[index]
         step = list(by_step)[rng.integers(len(by_step))]
         first_path, second_path = by_step[step][rng.integers(len(by_step[step]))]
-        first, second, mask = read_image(first_path), read_image(second_path), video.mask(first_path)
-        if not first.shape[:2] == second.shape[:2] == mask.shape:
-            raise InputError(f"{first_path}: differs in size from the next frame or its mask; replace it")
+        first, second, mask = read_pair(video, first_path, second_path)
 
         height, width = mask.shape
         focus = random_object_point(rng, mask) if _happens(rng, self._config.data.close) else None
@@ -203,6 +204,14 @@ class TrainingSamples(Dataset[Sample]):
             flow,
             (str(first_path), str(second_path)),
         )
+
+
+def read_pair(video: VideoSequence, first_path: Path, second_path: Path) -> tuple[Image, Image, NDArray[np.uint8]]:
+    """Read two frames of a video, and the mask of the first."""
+    first, second, mask = read_image(first_path), read_image(second_path), video.mask(first_path)
+    if not first.shape[:2] == second.shape[:2] == mask.shape:
+        raise InputError(f"{first_path}: differs in size from the next frame or its mask; replace it")
+    return first, second, mask
 
 
 def draw_camera(rng: np.random.Generator, size: tuple[int, int]) -> Matrix:
@@ -233,12 +242,8 @@ def _flow_estimator() -> DISFlow:
 
 def collate(samples: Sequence[Sample]) -> Batch:
     """Combine samples of one size into a batch."""
-    frame, flow, mask = (
-        torch.from_numpy(np.stack([getattr(sample, name) for sample in samples])) for name in ("frame", "flow", "mask")
-    )
-    # Channels are last in memory, the fastest layout for convolutions on CPU and tensor cores.
-    frame, flow = frame.permute(0, 3, 1, 2), flow.permute(0, 3, 1, 2)
+    frame, flow, mask = (np.stack([getattr(sample, name) for sample in samples]) for name in ("frame", "flow", "mask"))
+    sources = [sample.sources for sample in samples]
     skipped = [message for sample in samples for message in sample.skipped]
-    known = [sample.features for sample in samples if sample.features is not None]
-    features = torch.from_numpy(np.stack(known)) if known else None
-    return Batch(frame, flow, mask[:, None], [sample.sources for sample in samples], skipped, features)
+    features = [sample.features for sample in samples if sample.features is not None]
+    return _create_batch(frame, flow, mask[..., None], sources, skipped, np.stack(features) if features else None)

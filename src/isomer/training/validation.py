@@ -18,13 +18,13 @@ from isomer.errors import InputError
 from isomer.flow import DISFlow, flow_to_image
 from isomer.flow.warp import resize_map
 from isomer.masks import probability_to_uint8
-from isomer.media.images.files import read_image
 from isomer.metrics import BoundaryAccuracy, RegionSimilarity
 from isomer.model.network import Isomer
 from isomer.training.build import find_config_sequences
 from isomer.training.config import ValidationConfig
 from isomer.training.features import load_features
 from isomer.training.published_samples import list_published_frames
+from isomer.training.samples import read_pair
 
 _BATCH = 16
 
@@ -87,23 +87,21 @@ class Validator:
 def _read_with_flow(sequence: VideoSequence, config: ValidationConfig) -> Iterator[ValidationFrame]:
     estimator = DISFlow()
     for first, second in sequence.pairs(1)[:: config.stride]:
-        image, next_image, mask = read_image(first), read_image(second), _read_mask(sequence, first)
-        if not image.shape[:2] == next_image.shape[:2] == mask.shape:
-            raise InputError(f"{first}: differs in size from the next frame or its mask; replace one of them")
+        image, next_image, mask = read_pair(sequence, first, second)
         vectors = {"DIS": estimator.estimate(image, next_image), "stored": sequence.stored_flow(first, 1)}
         images = {name: flow_to_image(flow) for name, flow in vectors.items() if flow is not None}
         flows = {name: _resize(flow_image, config.size) for name, flow_image in images.items()}
-        yield ValidationFrame(_resize(image, config.size), flows, mask)
+        yield ValidationFrame(_resize(image, config.size), flows, _drop_unknown(mask))
 
 
 def _read_as_published(sequence: VideoSequence, config: ValidationConfig) -> Iterator[ValidationFrame]:
     for frame, flow in list_published_frames(sequence)[:: config.stride]:
         flows = {"stored": read_stretched(flow, config.size)}
-        yield ValidationFrame(read_stretched(frame, config.size), flows, _read_mask(sequence, frame))
+        yield ValidationFrame(read_stretched(frame, config.size), flows, _drop_unknown(sequence.mask(frame)))
 
 
-def _read_mask(sequence: VideoSequence, frame: Path) -> NDArray[np.uint8]:
-    return np.asarray((sequence.mask(frame) == 255) * np.uint8(255), np.uint8)
+def _drop_unknown(mask: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    return np.asarray((mask == 255) * np.uint8(255), np.uint8)
 
 
 def measure(model: Isomer, frames: Sequence[ValidationFrame], flow: str) -> tuple[float, float]:

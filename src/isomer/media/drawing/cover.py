@@ -7,7 +7,6 @@ from collections import deque
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import reduce
-from itertools import groupby
 
 import cv2
 import numpy as np
@@ -15,6 +14,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Mask
 from isomer.media.drawing.layers import widen
+from isomer.media.frame import find_runs
 from isomer.media.matte import SoftAlpha
 from isomer.media.segmented_frame import SegmentedFrame
 
@@ -141,9 +141,9 @@ class NeighborCover:
 
 def describe_check(indices: Sequence[int]) -> str:
     """Return what a user should do with a video that hides objects, given some `frames_to_check`."""
-    runs = [[index for _, index in run] for _, run in groupby(enumerate(indices), lambda item: item[1] - item[0])]
-    named = [str(run[0]) if len(run) == 1 else f"{run[0]}-{run[-1]}" for run in runs[:_MAX_RUNS]]
-    rest = sum(map(len, runs[_MAX_RUNS:]))
+    runs = find_runs(indices)
+    named = [str(first) if first == last else f"{first}-{last}" for first, last in runs[:_MAX_RUNS]]
+    rest = sum(last - first + 1 for first, last in runs[_MAX_RUNS:])
     frames = f"frame{'s' * (len(indices) > 1)} {', '.join(named)}{f' and {rest} later ones' * bool(rest)}"
     return f"check {frames} before you publish: a hidden object appears, vanishes or is missing there"
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby
 
 import cv2
 import numpy as np
 
 from isomer.errors import InputError
+from isomer.media.frame import find_runs
 from isomer.media.labels import resize_labels
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import objects_in, update_objects
@@ -148,9 +148,8 @@ def check_number(number: int, count: int) -> None:
 def list_changed_frames(results: Results, number: int) -> list[tuple[int, int]]:
     """Return the first and the last index of each run of frames that a correction has changed."""
     check_number(number, len(results.corrections))
-    runs = groupby(enumerate(results.changed_positions(number)), key=lambda item: item[1] - item[0])
-    indices = [[results.frame_times[position].index for _, position in run] for _, run in runs]
-    return [(run[0], run[-1]) for run in indices]
+    runs = find_runs(results.changed_positions(number))
+    return [(results.frame_times[first].index, results.frame_times[last].index) for first, last in runs]
 
 
 def _has_marks(step: Step, correction: Correction) -> bool:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from itertools import groupby
 from typing import Any
 
 from fastapi import APIRouter, Request, Response, status
 from fastapi.responses import FileResponse
 from pydantic import BaseModel
 
+from isomer.media.frame import find_runs
 from isomer.serve.job_queue import JobQueue
 from isomer.serve.jobs import Job, JobState
 from isomer.serve.routes.answers import Route, describe_body, describe_errors
@@ -163,7 +163,6 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
         if job.state is not JobState.done:
             return CorrectionProgress(is_complete=not job.corrections, progress=0, reached=[], error=None)
         state = queue.editor.get_spread(job)
-        runs = (list(run) for _, run in groupby(enumerate(sorted(state.reached)), lambda item: item[1] - item[0]))
-        return CorrectionProgress(**vars(state) | {"reached": [(run[0][1], run[-1][1]) for run in runs]})
+        return CorrectionProgress(**vars(state) | {"reached": find_runs(state.reached)})
 
     return router
