@@ -1,19 +1,25 @@
-"""Batches and predictions that releases have left unfinished go on, and keep what is finished."""
+"""Batches, predictions and prepared data that releases have left unfinished go on, and keep what is finished."""
 
 from __future__ import annotations
 
 import json
 import shutil
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import cv2
+import numpy as np
 import pytest
 
 from isomer.batch import BatchOptions, segment_batch
 from isomer.batch.manifest import Manifest, read_settings
 from isomer.cli.main import main
+from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.options import QUALITY_PRESETS
+from isomer.options.layer_options import LayerOptions
+from isomer.options.option_group import get_options
 from isomer.options.output_settings import resume_options
 from isomer.system.stored_formats import BATCH_MANIFEST
 from isomer.weights import DEFAULT_MODEL
@@ -24,6 +30,12 @@ COMMANDS: dict[str, dict[str, Any]] = {
     "r2/batch": {"formats": ["zip"], "grow": 1, "keep": ["largest"]},
     "r2/batch_best": {"formats": ["zip"], "quality": "best"},
     "r3/batch_best": {"formats": ["zip"], "quality": "best", "start": "4", "end": "15"},
+    "r4/stopped": {
+        "formats": ["zip", "cutout-webp"],
+        "key_interval": 6,
+        "keep": ["0.31,0.77@2"],
+        "start": "01:00:10:02",
+    },
     "r8/stopped_earlier_model": {"formats": ["zip"], "model": "isomer_efficientnet_lite0"},
 }
 """Options with which the stored batches were begun whose model is gone."""
@@ -48,7 +60,10 @@ def write_manifest(folder: Path, **changes: object) -> Path:
 @pytest.mark.parametrize("name", COMMANDS)
 def test_a_batch_whose_model_is_gone_gets_the_preset_of_today(name: str) -> None:
     path, given = STORED / name / "manifest.json", COMMANDS[name]
-    assert resume(path, **given).preset_values == QUALITY_PRESETS[given.get("quality", "default")]
+    preset = QUALITY_PRESETS[given.get("quality", "default")]
+    assert resume(path, **given).preset_values == replace(
+        preset, key_interval=given.get("key_interval", preset.key_interval)
+    )
     assert resume(path, **given | {"model": "copy.safetensors"}).model == "copy.safetensors"
     with pytest.raises(InputError, match=r"threshold=0\.5, not 0\.4"):
         resume(path, **given, threshold=0.4)
@@ -88,6 +103,19 @@ def test_a_batch_whose_model_is_still_there_goes_on_as_it_began(given: dict, sto
         assert settings[key] == read_settings(path)[key]
 
 
+@pytest.mark.parametrize("name", ["r5/halted", "r6/halted", "r6/paused"])
+def test_a_batch_with_layers_goes_on_with_them_and_with_no_others(name: str, monkeypatch) -> None:
+    monkeypatch.chdir(STORED / "r5")  # which has the picture behind the object
+    path = STORED / name / "manifest.json"
+    stored = read_settings(path)
+    names = {*get_options(LayerOptions), "background", "crop", "end"} & stored.keys()
+    given = {name: stored[name] for name in names} | {"formats": stored["outputs"]}
+    settings = resume(path, **given).output_settings()
+    assert {name: settings[name] for name in names} == {name: stored[name] for name in names}
+    with pytest.raises(InputError, match="contains a batch with outline="):
+        resume(path, **given | {"outline": "green:9"})
+
+
 @pytest.mark.parametrize("given", [{"quality": "best"}, {"quality": "fast"}, {"tracking": 0}, {"model": "a.onnx"}])
 def test_it_refuses_other_masks(given: dict, tmp_path: Path) -> None:
     with pytest.raises(InputError, match="contains a batch with"):
@@ -103,3 +131,29 @@ def test_predictions_whose_model_is_gone_are_made_again(color_network, tmp_path:
     assert main(["predict", str(STORED / "data"), "-o", str(maps), "--edges", "map", "-q"]) == 0
     assert (maps / "car/00000.png").read_bytes() != earlier
     assert len(list(maps.glob("car/*.png"))) == 3
+
+
+def test_predictions_of_0_7_0_go_on_with_their_settings_and_with_no_others(color_network, tmp_path: Path) -> None:
+    maps = Path(shutil.copytree(STORED / "r8/maps", tmp_path / "maps"))
+    command = ["predict", str(STORED / "data"), "-o", str(maps), "-q"]
+    before = (maps / "predictions.json").read_bytes()
+    assert main([*command, "--tracking", "0"]) == 2
+    assert (maps / "predictions.json").read_bytes() == before
+    assert main(command) == 0
+    assert [len(list(maps.glob(f"{name}/*.png"))) for name in ("car", "van")] == [3, 3]
+
+
+@pytest.mark.parametrize(
+    ("name", "flow", "other"), [("prepared", "dis", "raft"), ("r8/prepared", "raft", "dis")], ids=["no note", "0.7.0"]
+)
+def test_prepared_data_keeps_its_flow_and_takes_no_other(name, flow, other, tmp_path: Path, capsys) -> None:
+    folder = Path(shutil.copytree(STORED / name, tmp_path / "data"))
+    car = find_sequences(folder)[0]
+    codes = cv2.imread(str(folder / "car/flow/00000.png"), cv2.IMREAD_UNCHANGED)[..., [2, 1]]
+    np.testing.assert_array_equal(car.stored_flow(car.frames[0], 1), (codes - 2.0**15) / 64)  # as KITTI defines it
+
+    before = {path: path.read_bytes() for path in folder.rglob("*.*")}
+    assert main(["prepare", str(folder), str(folder), "--flow", flow]) == 0
+    assert main(["prepare", str(folder), str(folder), "--flow", other]) != 0
+    assert "contains flow of another method" in "".join(capsys.readouterr())
+    assert {path: path.read_bytes() for path in folder.rglob("*.*")} == before
