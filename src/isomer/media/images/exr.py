@@ -1,4 +1,7 @@
-"""Encoding of OpenEXR images as half floats in scan lines with ZIP compression; see "OpenEXR File Layout"."""
+"""Encoding of OpenEXR images as half floats in scan lines with ZIP compression; see "OpenEXR File Layout".
+
+FFmpeg's encoder states neither the primaries nor the software, by which a later run knows its own files.
+"""
 
 from __future__ import annotations
 

@@ -269,7 +269,10 @@ def _check_stated_size(data: bytes, path: str | Path, max_pixels: int) -> None:
 
 
 def _stored_size(head: bytes) -> tuple[int, int] | None:
-    """Return the size (width, height) that the header of an image states, or None if it is not found."""
+    """Return the size (width, height) that the header of an image states, or None if it is not found.
+
+    Pillow needs the whole file of a WebP, and takes ten times as long for a JPEG.
+    """
     if header := png.read_header(head):
         return header.width, header.height
     readers = (_jpeg_size, _bmp_size, _webp_size, tiff.read_size, _netpbm_size)

@@ -86,7 +86,11 @@ async def receive_bytes(request: Request, max_size: int, limits: Limits) -> byte
 
 
 class _Form:
-    """Writes the files of a form while it is parsed."""
+    """Writes the files of a form while it is parsed.
+
+    Starlette's forms would first put them into the temporary folder, beyond the limit on storage, and a wrong field
+    would be refused only after the whole upload.
+    """
 
     def __init__(self, folder: Path, limits: Limits) -> None:
         self._folder = folder
