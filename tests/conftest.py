@@ -6,21 +6,24 @@ import os
 import signal
 from collections.abc import Generator, Iterator
 from contextlib import suppress
-from functools import cache, lru_cache
+from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import numpy as np
 import pytest
-from color_sam import ColorSam
 from drawn_objects import ColorBackend
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
+from stand_ins import temporarily
+from stand_ins.color_sam import ColorSam
+from stand_ins.limits import set_limits
+from stand_ins.networks import keep_every_region, keep_maps_unrounded, use_main_network, use_tracker
+from stand_ins.shortcuts import encode_images_once, load_networks_once
 
 from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.datasets.synthetic.clip import SceneSource, write_clip
 from isomer.datasets.synthetic.scene import Scene
-from isomer.runtime.networks.sam2 import SIDE, Features, Sam2
 from isomer.system.process_settings import let_idle_threads_sleep
 
 if TYPE_CHECKING:
@@ -111,22 +114,12 @@ def shared_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def load_once() -> Iterator[dict[str, object]]:
-    """Load each network of the package once per process; yield the functions that this replaces, by name."""
-    try:
-        from isomer.runtime import network
-        from isomer.runtime.backends import openvino
-    except ImportError:
-        yield {}
-        return
-    replacements = {
-        "isomer.runtime.backends.openvino._compile": (openvino._compile, lru_cache(12)(openvino._compile)),
-        "isomer.runtime.network._load_in_openvino": (network._load_in_openvino, cache(network._load_in_openvino)),
-    }
-    with pytest.MonkeyPatch.context() as patch:
-        for name, (_, replacement) in replacements.items():
-            patch.setattr(name, replacement)
-        yield {name: original for name, (original, _) in replacements.items()}
+def load_once() -> Iterator[None]:
+    """Load each network of the package once per process."""
+    with temporarily():
+        if find_spec("openvino"):
+            load_networks_once()
+        yield
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -138,9 +131,11 @@ def no_download() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
-def no_progress_lines(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Print no lines of progress, which a command on a slow machine adds to its messages."""
-    monkeypatch.setattr("isomer.system.progress.LINE_INTERVAL", math.inf)
+def _stand_ins() -> Iterator[None]:
+    """Take back the stand-ins of a test at its end. By its name, pytest sets it up before the test's other fixtures."""
+    with temporarily():
+        set_limits(progress_line_seconds=math.inf)  # a command on a slow machine would add such lines to its messages
+        yield
 
 
 @pytest.fixture(scope="session")
@@ -191,42 +186,34 @@ def car_clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def color_network(monkeypatch: pytest.MonkeyPatch, color_sam: ColorSam) -> None:
+def color_network(color_sam: ColorSam) -> None:
     """Let commands and batches, which take no backend object, segment and track what is not gray."""
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    use_main_network(ColorBackend())
 
 
 @pytest.fixture
-def color_sam(monkeypatch: pytest.MonkeyPatch) -> ColorSam:
+def color_sam() -> ColorSam:
     """Track by colors instead of with SAM 2, which takes a second for each frame."""
     sam = ColorSam()
-    for module in "pipeline.stream_networks", "pipeline.editing.workspace", "pipeline.late_objects":
-        monkeypatch.setattr(f"isomer.{module}.load_sam2", lambda _: sam)
+    use_tracker(sam)
     return sam
 
 
 @pytest.fixture(scope="module")
 def shared_features() -> Iterator[None]:
-    """Let SAM 2 encode each image once, for tests that repeat a few close-ups: the features take most of its time."""
-    compute, features = Sam2.encode, {}
-
-    def encode(sam: Sam2, image: np.ndarray, side: int = SIDE) -> Features:
-        key = sam, side, image.shape, image.tobytes()
-        return features.get(key) or features.setdefault(key, compute(sam, image, side))
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Sam2, "encode", encode)
+    """Let SAM 2 encode each image once, for tests that repeat a few close-ups."""
+    with temporarily():
+        encode_images_once()
         yield
 
 
 @pytest.fixture
-def every_region(monkeypatch: pytest.MonkeyPatch) -> None:
+def every_region() -> None:
     """Keep the regions outside the main object, because random networks find regions everywhere."""
-    monkeypatch.setattr("isomer.pipeline.maps.interpolated_frames.keep_main_object", lambda predictions: predictions)
+    keep_every_region()
 
 
 @pytest.fixture
-def unrounded(monkeypatch: pytest.MonkeyPatch) -> None:
+def unrounded() -> None:
     """Let segmenters yield their maps without rounding to 8 bits, for comparisons that are finer than that."""
-    for name in ("maps.interpolated_frames.probability_to_uint8", "edges.edge_refiner.probability_from_uint8"):
-        monkeypatch.setattr(f"isomer.pipeline.{name}", lambda values: values)
+    keep_maps_unrounded()

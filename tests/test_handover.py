@@ -8,6 +8,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from stand_ins.packages import use_sam2_of_transformers
 
 from isomer.datasets.synthetic.clip import SceneSource, write_clip
 from isomer.datasets.synthetic.scene import Scene
@@ -39,7 +40,7 @@ def folder(tmp_path: Path, scene: Scene, monkeypatch: pytest.MonkeyPatch) -> Pat
     return tmp_path
 
 
-def test_sam_2_accepts_the_prompts(folder: Path, scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sam_2_accepts_the_prompts(folder: Path, scene: Scene) -> None:
     pytest.importorskip("torch", reason="needs PyTorch")
     transformers = pytest.importorskip("transformers", reason="needs transformers")
     try:
@@ -72,10 +73,7 @@ def test_sam_2_accepts_the_prompts(folder: Path, scene: Scene, monkeypatch: pyte
     processor = transformers.Sam2VideoProcessor(
         transformers.Sam2ImageProcessor(size=size), transformers.Sam2VideoVideoProcessor(size=size)
     )
-    for name, instance in (("Model", transformers.Sam2VideoModel(config).eval()), ("Processor", processor)):
-        monkeypatch.setattr(
-            getattr(transformers, f"Sam2Video{name}"), "from_pretrained", lambda _, instance=instance: instance
-        )
+    use_sam2_of_transformers(transformers.Sam2VideoModel(config).eval(), processor)
     variables: dict = {}
     exec(read_example("sam2"), variables)
     prompt, session = variables["prompt"], variables["session"]

@@ -9,6 +9,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from stand_ins import temporarily
+from stand_ins.machines import pretend_platform, pretend_python
+from stand_ins.packages import install
 
 from isomer.cli.main import main
 from isomer.errors import format_command, how_to_install
@@ -32,19 +35,18 @@ def test_a_final_backslash_does_not_swallow_the_next_word() -> None:
     assert (Path(folder), option) == (Path("my clips\\"), "-o")
 
 
-def test_the_install_command_runs_a_python_with_blanks_in_its_path(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_install_command_runs_a_python_with_blanks_in_its_path(tmp_path: Path) -> None:
     """The module `pip` of the current folder takes the place of the real one."""
     (tmp_path / "pip.py").write_text(PRINT_ARGUMENTS)
     is_windows = sys.platform == "win32"
     python = tmp_path / ("my python.bat" if is_windows else "my python")
     python.write_text(f'@"{sys.executable}" %*' if is_windows else f'#!/bin/sh\nexec "{sys.executable}" "$@"')
     python.chmod(0o755)
-    monkeypatch.setattr(sys, "executable", str(python))
-    monkeypatch.setattr("isomer.errors._find_folder", lambda: tmp_path / "my programs")
+    pretend_python(python)
+    (folder := tmp_path / "my programs").mkdir()
+    install(tmp_path, "isomer-vos", "1", origin={"dir_info": {}, "url": folder.as_uri()})
     arguments = paste(how_to_install("serve").removeprefix("run: "), tmp_path)
-    assert (arguments[0], arguments[-1]) == ("install", f"{tmp_path / 'my programs'}[serve]")
+    assert (arguments[0], arguments[-1]) == ("install", f"{folder}[serve]")
 
 
 @pytest.mark.parametrize(
@@ -57,9 +59,9 @@ def test_the_install_command_runs_a_python_with_blanks_in_its_path(
         ([r"C:\$a\python.exe", "-m"], r"& 'C:\$a\python.exe' -m"),
     ],
 )
-def test_commands_for_windows(words: list[str], line: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    with monkeypatch.context() as patch:
-        patch.setattr(sys, "platform", "win32")
+def test_commands_for_windows(words: list[str], line: str) -> None:
+    with temporarily():
+        pretend_platform("win32")
         command = format_command(*words)
     assert command == line
 

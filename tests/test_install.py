@@ -12,18 +12,19 @@ import sys
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import cv2
 import numpy as np
 import pytest
 import yaml
+from stand_ins.machines import pretend_platform, pretend_python
+from stand_ins.networks import use_detector
+from stand_ins.packages import install
 
 import isomer
 from isomer.cli.main import add_command, build_parser, main
 from isomer.errors import how_to_install
-from isomer.runtime.networks.detector import Detector, load_detector
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -150,12 +151,9 @@ def find_readme_commands() -> list[str]:
 
 
 @pytest.fixture
-def blind_detector(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+def blind_detector() -> None:
     """Stand in for the detector, without which hiding everybody is refused; the clip has no people."""
-    monkeypatch.setattr(Detector, "__init__", lambda *_: None)
-    monkeypatch.setattr(Detector, "__call__", lambda *_: [])
-    yield
-    load_detector.cache_clear()
+    use_detector(lambda image: [])
 
 
 @pytest.mark.heavy
@@ -178,7 +176,7 @@ def test_commands_in_the_readme_table_work(
     assert main([*words, "-q", *([] if words[0] == "correct" else ["--size", "192"])]) == 0
 
 
-def test_install_commands_match_the_source_of_isomer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_install_commands_match_the_source_of_isomer(tmp_path: Path) -> None:
     """An installation from a wheel or a URL has no folder to name, nor has one whose folder is gone."""
     folder = tmp_path / "my programs"
     folder.mkdir()
@@ -188,26 +186,23 @@ def test_install_commands_match_the_source_of_isomer(monkeypatch: pytest.MonkeyP
         ({"dir_info": {}, "url": folder.as_uri()}, folder),
         ({"dir_info": {}, "url": f"{folder.as_uri()}/gone"}, "isomer-vos"),
     ):
-        distribution = SimpleNamespace(read_text=lambda name, origin=origin: json.dumps(origin))
-        monkeypatch.setattr("importlib.metadata.distribution", lambda name, installed=distribution: installed)
+        install(tmp_path, "isomer-vos", "1", origin=origin)
         assert how_to_install("serve").endswith(f' "{package}[serve]"')
 
 
-def test_install_commands_for_macs_prefer_wheels(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_install_commands_for_macs_prefer_wheels() -> None:
     how_to_install()  # its imports depend on the real system
-    monkeypatch.setattr("sys.platform", "darwin")
-    monkeypatch.setattr("shutil.which", lambda name: None)
+    pretend_platform("darwin")
     assert ' install --prefer-binary "' in how_to_install()
 
 
-def test_install_commands_use_the_pip_of_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
-    programs = Path(sys.executable).parent
-    for pip, command in (
-        (programs / "pip", "pip"),
-        ("/usr/bin/pip", f"{sys.executable} -m pip"),
-        (None, f"{sys.executable} -m pip"),
-    ):
-        monkeypatch.setattr("shutil.which", lambda name, pip_path=pip: pip_path and str(pip_path))
+def test_install_commands_use_the_pip_of_the_environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in "own", "other":
+        (tmp_path / name).mkdir()
+        (tmp_path / name / ("pip.exe" if sys.platform == "win32" else "pip")).touch(0o755)
+    pretend_python(python := tmp_path / "own" / "python")
+    for programs, command in ("own", "pip"), ("other", f"{python} -m pip"), ("none", f"{python} -m pip"):
+        monkeypatch.setenv("PATH", str(tmp_path / programs))
         assert how_to_install().startswith(f"run: {command} install ")
 
 

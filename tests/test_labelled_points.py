@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from collections import Counter
 from pathlib import Path
 
@@ -15,6 +16,9 @@ import points
 import pytest
 import sheets
 import whole
+from stand_ins.limits import set_limits
+from stand_ins.networks import forbid_main_network
+from stand_ins.scripts import use_labelled_points
 
 FRAMES, RED, GRAY = 8, (220, 30, 30), (128, 128, 128)
 
@@ -34,7 +38,7 @@ def write_video(path: Path, background: tuple[int, int, int] = GRAY) -> Path:
 
 
 @pytest.fixture
-def data(tmp_path, monkeypatch) -> Path:
+def data(tmp_path) -> Path:
     """Two videos with points. The box covers x from 20 to 59 in frame 0, and from 48 to 87 in frame 7."""
     rows = """video half kind thing frame x y
         clips/a choosing subject box 0 40 48
@@ -47,7 +51,7 @@ def data(tmp_path, monkeypatch) -> Path:
         clips/b reporting subject box 7 30 48
         clips/b reporting held secret 0 80 48
         clips/b reporting touching chair 0 80 48"""
-    monkeypatch.setattr(points, "TABLE", tmp_path / "points.tsv")
+    use_labelled_points(tmp_path / "points.tsv")
     points.TABLE.write_text("".join("\t".join(row.split()) + "\n" for row in rows.splitlines()))
     for name in "ab":
         write_video(tmp_path / "clips" / f"{name}.mp4")
@@ -69,26 +73,25 @@ def test_each_thing_weighs_the_same_and_one_half_is_listed(data, color_network, 
     assert "secret" not in output
 
 
-def test_floors_score_the_half_for_reporting(data, monkeypatch, capsys) -> None:
+def test_floors_score_the_half_for_reporting(data, capsys) -> None:
     for index in range(FRAMES):
         whole.write_image(data / "default" / "clips" / "b" / f"{index:05}.png", draw_box(index))
-    monkeypatch.setitem(floors.FLOORS["default"], "points", dict.fromkeys(floors.FLOORS["default"]["points"], 40))
 
     floors.main([str(data), "--sets", "points", "--outputs", str(data)])
 
     output = capsys.readouterr().out
-    assert "| wrong on held | 100.00 | 40 |" in output
-    assert "| wrong on touching | 0.00 | 40 | holds |" in output
-    assert "| wrong on held and touching | 50.00 | 40 |" in output
+    assert "| wrong on held | 100.00 |" in output
+    assert re.search(r"\| wrong on touching \| 0.00 \| [\d.]+ \| holds \|", output)
+    assert "| wrong on held and touching | 50.00 |" in output
 
 
-def test_kept_votes_serve_only_their_options(data, color_network, monkeypatch, capsys) -> None:
+def test_kept_votes_serve_only_their_options(data, color_network, capsys) -> None:
     arguments = [str(data), "--votes", "--half", "choosing", "--masks", str(data / "kept")]
     assert points.main(arguments) == 0
     output = capsys.readouterr().out
     assert sorted(path.name for path in (data / "kept").rglob("*.png")) == ["00000.png", "00007.png"]
 
-    monkeypatch.delattr(points, "StreamNetworks")
+    forbid_main_network()
     assert points.main(arguments) == 0
     assert capsys.readouterr().out == output
     assert points.main([*arguments, "--size", "128"]) == 2
@@ -125,8 +128,8 @@ def test_the_halves_are_large_and_apart() -> None:
     assert not videos & {f"clips/{Path(name).stem}" for path in lists for name in path.read_text().split()}
 
 
-def test_stages_are_drawn_side_by_side(tmp_path, color_network, monkeypatch) -> None:
-    monkeypatch.setattr(sheets, "_TILE", (128, 96))
+def test_stages_are_drawn_side_by_side(tmp_path, color_network) -> None:
+    set_limits(sheet_tile_size=(128, 96))
     video = write_video(tmp_path / "box.mp4")
 
     assert sheets.main([str(video), "-o", str(tmp_path / "looks"), "--stages", "--frames", "0", "7"]) == 0

@@ -15,6 +15,8 @@ import pytest
 import sheets
 import speed
 import whole
+from stand_ins.limits import set_limits
+from stand_ins.scripts import measure_commands_by, use_as_long_video
 
 needs_wait4 = pytest.mark.skipif(not hasattr(os, "wait4"), reason="measures processes with wait4")
 FRAMES, SIZE = 11, (320, 240)  # the diagonal is 400 pixels, so a flaw is thicker than 6 and a pop than 4
@@ -92,8 +94,7 @@ def test_kept_mattes_are_scored_and_drawn(tmp_path, capsys) -> None:
 )
 def test_sheets_show_consecutive_frames(tmp_path, monkeypatch, options, runs, color) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(sheets, "_SHEET_FRAMES", 8)
-    monkeypatch.setattr(sheets, "_TILE", SIZE)
+    set_limits(sheet_frames=8, sheet_tile_size=SIZE)
     images = list(whole.read_images(write_video(tmp_path / "data", 8)))
     mattes = [box(20 * index) for index in range(FRAMES)]
     write_mattes(tmp_path / "kept" / "box", mattes)
@@ -212,19 +213,19 @@ def test_fringe_breaks_its_floor(tmp_path, capsys) -> None:
     assert f"| default | fresh | fringe | 252.53 | {floor:g} | **broken** |" in capsys.readouterr().out
 
 
-def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, monkeypatch, capsys) -> None:
+def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, capsys) -> None:
     sequence = tmp_path / "video" / "davis-train" / "box"
     for name in ("frames", "masks"):
         write_mattes(sequence / name, [box(40)] * 4)
     # J and F are 0 in one of the two frames that the protocol scores.
     write_mattes(tmp_path / "default" / "davis-train" / "box", [box(40), box(40), box(200), box(40)])
     commands = []
-    monkeypatch.setattr(speed, "measure_command", commands.append)
-    monkeypatch.setitem(floors.FLOORS["default"], "davis-train", {"J&F": 51})
+    measure_commands_by(commands.append)
+    floor = floors.FLOORS["default"]["davis-train"]["J&F"]
 
     assert floors.main([str(tmp_path), "--sets", "davis-train", "--outputs", str(tmp_path)]) == 1
 
-    assert "| default | davis-train | J&F | 50.00 | 51 | **broken** |" in capsys.readouterr().out
+    assert f"| default | davis-train | J&F | 50.00 | {floor:g} | **broken** |" in capsys.readouterr().out
     assert [command[3:5] for command in commands] == [["predict", str(sequence.parent)]]
 
 
@@ -236,9 +237,7 @@ def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, monkeypatch, ca
         ("best", 10.6, ["whole", "presenter"], 1),
     ],
 )
-def test_time_is_compared_in_turn_with_another_version(
-    tmp_path, monkeypatch, capsys, quality, seconds, jobs, code
-) -> None:
+def test_time_is_compared_in_turn_with_another_version(tmp_path, capsys, quality, seconds, jobs, code) -> None:
     other, is_other_by_run = [sys.executable, "old.py"], []
 
     def measure_command(command: list[str]) -> speed.CommandRun:
@@ -249,10 +248,9 @@ def test_time_is_compared_in_turn_with_another_version(
                 is_other_by_run.append(command[:2] == other)
         return speed.CommandRun(1, 10 if command[:2] == other else seconds, 1)
 
-    for script in (whole, speed):
-        monkeypatch.setattr(script, "measure_command", measure_command)
+    measure_commands_by(measure_command)
     video = write_video(tmp_path / "whole")
-    monkeypatch.setattr(speed, "join_clips", lambda *arguments: shutil.copy(video, arguments[-1]))
+    use_as_long_video(video)
     (tmp_path / "everyday").mkdir()
     (tmp_path / "everyday" / "talk-plants.mp4").touch()
     write_mattes(tmp_path / quality / "whole" / "box", [box(40, 50)] * FRAMES)  # of a run without its pair

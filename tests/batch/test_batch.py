@@ -18,12 +18,15 @@ import cv2
 import numpy as np
 import pytest
 from PIL import Image
+from stand_ins.packages import uninstall
+from stand_ins.terminals import format_log_as_command
+from stand_ins.work import finish_batch_videos_at_once, forbid_work, pretend_ray
 
 from isomer.batch import BatchOptions, VideoState, segment_batch
 from isomer.batch.inputs import Video, find_videos
 from isomer.batch.manifest import Manifest
-from isomer.batch.worker import BatchWorker, Failure, Task, VideoResult
-from isomer.cli.main import _LogFormatter, main
+from isomer.batch.worker import BatchWorker, Failure, Task
+from isomer.cli.main import main
 from isomer.errors import ArgumentError, InputError, how_to_install
 from isomer.flow import DISFlow
 from isomer.media import OUTPUT_FORMATS
@@ -279,9 +282,8 @@ def test_other_settings_are_refused(manifest: tuple[Manifest, Video]) -> None:
 
 
 @pytest.fixture
-def no_ray(monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in ("isomer.errors", "isomer.batch.run"):
-        monkeypatch.setattr(f"{module}.find_spec", lambda name: None if name == "ray" else find_spec(name))
+def no_ray() -> None:
+    uninstall("ray")
 
 
 @pytest.mark.parametrize("option", [["--workers", "2"], ["--address", "auto"]])
@@ -330,12 +332,10 @@ def test_without_ray_videos_are_segmented_in_this_process(
 
 
 def test_bad_input_is_refused_before_ray_and_the_progress_bar_start(
-    tree: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    tree: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    def fail_on_start(*arguments: object) -> None:
-        raise AssertionError("Ray was started")
 
-    monkeypatch.setattr("isomer.batch.run.start_workers", fail_on_start)
+    forbid_work("starting Ray")
     (tree / "empty").mkdir()
     for name, settings in (("made", {"model": "another"}), ("overlays", {"outputs": ["overlay"]})):
         (tree / name).mkdir()
@@ -387,11 +387,7 @@ def kill_one_worker(shard_folder: Path) -> Iterator[list[int]]:
 @pytest.mark.skipif(sys.platform != "linux", reason="reads ps")
 @pytest.mark.slow
 def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
-    weights: Path,
-    write_clip: WriteClip,
-    tmp_path: Path,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
+    weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     pytest.importorskip("ray", reason="needs the extra cluster")
     short = write_clip(tmp_path / "in" / "short.mp4", [2.0] * 7)
@@ -430,7 +426,7 @@ def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     assert "long.mp4: crashes its worker" in captured.err
     assert "text.mp4" not in captured.err  # it failed before and is unchanged
 
-    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: None)  # the rest needs no third start of Ray
+    uninstall("ray")  # the rest needs no third start of Ray
     write_clip(tmp_path / "in" / "text.mp4", [2.0] * 3)
     assert main([*command, "--retry-failed"]) == 0
     assert "2 videos (68 frames) done, 1 done before, 0 failed" in capsys.readouterr().out
@@ -455,16 +451,10 @@ def test_batch_errors_name_command_line_options(
     assert f"isomer: failed: {clip}: --keep 99: no such object" in capsys.readouterr().err
 
 
-def test_warnings_of_a_batch_name_command_line_options(
-    tree: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
-) -> None:
-    def segment(*_: object) -> VideoResult:
-        warnings.warn("a.mp4: no object found; use threshold=0.2", stacklevel=1)
-        return VideoResult((), 2)
+def test_warnings_of_a_batch_name_command_line_options(tree: Path, caplog: pytest.LogCaptureFixture) -> None:
 
-    monkeypatch.setattr(BatchWorker, "load", lambda _: None)
-    monkeypatch.setattr(BatchWorker, "segment", segment)
-    monkeypatch.setattr(caplog.handler, "formatter", _LogFormatter())
+    finish_batch_videos_at_once(lambda: warnings.warn("a.mp4: no object found; use threshold=0.2", stacklevel=1))
+    format_log_as_command(caplog)
     assert main(["batch", str(tree / "in" / "a.mp4"), "-o", str(tree / "out"), "-q"]) == 0
     assert f"isomer: {tree / 'in' / 'a.mp4'}: no object found; use --threshold 0.2\n" in caplog.text
 
@@ -472,27 +462,22 @@ def test_warnings_of_a_batch_name_command_line_options(
 @pytest.mark.parametrize(
     "error", [ArgumentError("keep", 9, "no such object"), OSError("disk full"), InputError("{}: bad")]
 )
-def test_a_failure_names_its_video_once(error: Exception, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failure_names_its_video_once(error: Exception, tmp_path: Path) -> None:
     video = Video(tmp_path / "clip.mp4", tmp_path / "clip")
 
-    def raise_error(*_: object) -> None:
+    def raise_error() -> None:
         raise type(error)(*(str(argument).format(video.path) for argument in error.args))
 
-    monkeypatch.setattr(BatchWorker, "segment", raise_error)
+    finish_batch_videos_at_once(raise_error)
     result = BatchWorker(BatchOptions()).run(Task(video, "segment")).result
     assert isinstance(result, Failure)
     assert result.error.startswith(f"{video.path}: ")
     assert result.error.count(str(video.path)) == 1
 
 
-def test_a_batch_that_cannot_start_leaves_nothing(
-    write_clip: WriteClip, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def refuse(*_: object) -> None:
-        raise InputError("Ray cannot be started")
+def test_a_batch_that_cannot_start_leaves_nothing(write_clip: WriteClip, tmp_path: Path) -> None:
 
-    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name)
-    monkeypatch.setattr("isomer.batch.run.start_workers", refuse)
+    pretend_ray(InputError("Ray cannot be started"))
     clip = write_clip(tmp_path / "clip.mp4", [2.0])
     with pytest.raises(InputError, match="Ray cannot be started"):
         segment_batch([clip, write_clip(tmp_path / "other.mp4", [2.0])], tmp_path / "out")
@@ -512,16 +497,14 @@ def test_a_batch_that_cannot_start_leaves_nothing(
         ("in", ["--workers", "1"], True),
     ],
 )
-def test_one_video_needs_ray_only_on_request(
-    videos: str, options: list[str], uses_ray: bool, tree: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    runners = []
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: name if uses_ray else None)
-    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name)
-    monkeypatch.setattr("isomer.batch.run.start_workers", lambda *_: nullcontext(lambda _: runners.append("ray")))
-    monkeypatch.setattr("isomer.batch.run._run_here", lambda *_: runners.append("here"))
+def test_one_video_needs_ray_only_on_request(videos: str, options: list[str], uses_ray: bool, tree: Path) -> None:
+    batches_in_ray, videos_here = pretend_ray(), []
+    finish_batch_videos_at_once(lambda: videos_here.append(None))
     main(["batch", str(tree / videos), "-o", str(tree / "out"), "-q", *options])
-    assert runners == ["ray" if uses_ray else "here"]
+    assert (len(batches_in_ray), len(videos_here)) == ((1, 0) if uses_ray else (0, 1))
+    if not uses_ray:
+        uninstall("ray")
+        assert main(["batch", str(tree / videos), "-o", str(tree / "again"), "-q", *options]) == 0
 
 
 def test_one_batch_at_a_time_writes_to_a_folder(
@@ -539,16 +522,12 @@ def test_one_batch_at_a_time_writes_to_a_folder(
 @pytest.mark.skipif(sys.platform == "win32", reason="it has no SIGTERM")
 @pytest.mark.parametrize("has_ray", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_a_batch_that_a_signal_ends_leaves_nothing_half_written(
-    has_ray: bool,
-    weights: Path,
-    write_clip: WriteClip,
-    tmp_path: Path,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
+    has_ray: bool, weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     if has_ray:
         pytest.importorskip("ray", reason="needs the extra cluster")
-    monkeypatch.setattr("isomer.batch.run.find_spec", lambda name: name if has_ray else None)
+    else:
+        uninstall("ray")
     clip, out = write_clip(tmp_path / "clip.mp4", [0.7] * 600), tmp_path / "out"
     partial_files = []
 

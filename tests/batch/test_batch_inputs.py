@@ -8,6 +8,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
+from stand_ins.packages import pretend_another_model, pretend_another_version
 
 from isomer.batch import BatchOptions, Resources, segment_batch
 from isomer.batch.inputs import Video
@@ -56,10 +57,10 @@ def test_the_contents_of_frames_count_and_not_their_dates() -> None:
     assert count_done() == 1
 
 
-@pytest.mark.parametrize("name", ["fingerprint_program", "fingerprint_model"])
-def test_another_program_or_model_writes_the_outputs_again(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("change", [pretend_another_version, pretend_another_model])
+def test_another_program_or_model_writes_the_outputs_again(change) -> None:
     assert count_done() == 1
-    monkeypatch.setattr(f"isomer.batch.run.{name}", lambda *_: "another")
+    change()
     assert [count_done(), count_done()] == [1, 0]
 
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
+from stand_ins.work import forbid_work
 
 from isomer.batch import BatchOptions, segment_batch
 from isomer.cli.main import main
@@ -35,14 +36,9 @@ def test_a_point_in_pixels_selects_its_object(truth: list[np.ndarray], tmp_path:
 
 @pytest.mark.parametrize(("point", "problem"), [("900,9@2", "outside the frame"), ("9,9@00:00:00:30", "00 to 23")])
 def test_an_impossible_point_is_refused_before_the_work(
-    point: str,
-    problem: str,
-    truth: list[np.ndarray],
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
+    point: str, problem: str, truth: list[np.ndarray], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("isomer.batch.worker.segment_to_outputs", None)
+    forbid_work("segmenting")
     assert (
         main(
             [

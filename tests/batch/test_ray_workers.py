@@ -8,26 +8,11 @@ import sys
 from types import SimpleNamespace
 
 import pytest
+from stand_ins.devices import pretend_cluster
 
 from isomer.batch import ray_workers
 from isomer.batch.options import Resources
 from isomer.errors import InputError
-from isomer.runtime import devices
-
-Patch = pytest.MonkeyPatch
-
-
-def pretend(monkeypatch: Patch, gpus: int, package: str = "") -> SimpleNamespace:
-    """Pretend a machine with 32 cores and GPUs, which this package reaches; return the stand-in for Ray."""
-    ray = SimpleNamespace(cluster_resources=lambda: {"CPU": 32.0, "GPU": float(gpus)})
-    torch = SimpleNamespace(cuda=SimpleNamespace(is_available=lambda: package == "torch"), __spec__=True)
-    monkeypatch.setitem(sys.modules, "ray", ray)
-    monkeypatch.setitem(sys.modules, "torch", torch)
-    monkeypatch.setattr(devices, "sys", SimpleNamespace(platform="linux"))
-    monkeypatch.setattr(devices, "list_onnx_devices", lambda: ["cuda"] if package == "onnxruntime" else [])
-    for module in devices, ray_workers:
-        monkeypatch.setattr(module, "has_gpu_driver", lambda: True)
-    return ray
 
 
 @pytest.mark.parametrize(
@@ -43,30 +28,30 @@ def pretend(monkeypatch: Patch, gpus: int, package: str = "") -> SimpleNamespace
     ],
 )
 def test_a_gpu_is_claimed_only_if_networks_reach_it_and_costs_no_worker(
-    package: str, device: str, backend: str, is_claimed: bool, monkeypatch: Patch
+    package: str, device: str, backend: str, is_claimed: bool
 ) -> None:
-    pretend(monkeypatch, 1, package)
+    pretend_cluster(1, package)
     fraction, workers = ray_workers._count_workers(Resources(), device, backend)
     assert (fraction > 0, workers) == (is_claimed, 16)
 
 
 @pytest.mark.parametrize(("gpus", "workers", "per_gpu"), [(1, 16, 16), (3, 16, 6), (2, 6, 3), (4, 2, 1)])
-def test_workers_spread_over_the_gpus(gpus: int, workers: int, per_gpu: int, monkeypatch: Patch) -> None:
-    pretend(monkeypatch, gpus, "onnxruntime")
+def test_workers_spread_over_the_gpus(gpus: int, workers: int, per_gpu: int) -> None:
+    pretend_cluster(gpus, "onnxruntime")
     fraction, _ = ray_workers._count_workers(Resources(workers=workers), "auto")
     assert fraction * per_gpu <= 1 < fraction * (per_gpu + 1)
 
 
-def test_a_cluster_is_asked_whether_it_reaches_its_gpus(monkeypatch: Patch) -> None:
-    ray = pretend(monkeypatch, 2)
+def test_a_cluster_is_asked_whether_it_reaches_its_gpus() -> None:
+    ray = pretend_cluster(2)
     ray.remote = lambda _: SimpleNamespace(options=lambda **_: SimpleNamespace(remote=lambda _: "call"))
     ray.get = {"call": True}.get
     assert ray_workers._count_workers(Resources(address="auto"), "auto") == (1 / 8, 16)
 
 
 @pytest.mark.parametrize(("gpus", "device", "message"), [(0, "cuda", "no GPU"), (2, "cuda:1", "CUDA_VISIBLE_DEVICES")])
-def test_a_gpu_that_no_worker_would_get_is_refused(gpus: int, device: str, message: str, monkeypatch: Patch) -> None:
-    pretend(monkeypatch, gpus, "onnxruntime")
+def test_a_gpu_that_no_worker_would_get_is_refused(gpus: int, device: str, message: str) -> None:
+    pretend_cluster(gpus, "onnxruntime")
     with pytest.raises(InputError, match=message):
         ray_workers._count_workers(Resources(), device)
 

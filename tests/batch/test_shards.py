@@ -13,6 +13,7 @@ import pytest
 from drawn_objects import RED, ColorBackend
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from stand_ins.networks import use_graph, use_main_network
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
@@ -86,9 +87,8 @@ def test_merged_shards_equal_the_unsharded_video(
     extra_options: dict[str, Any],
     write_clip: WriteClip,
     tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: MixingBackend())
+    use_main_network(MixingBackend())
     clip = write_clip(tmp_path / "clip.mp4", motion)
     options = {"size": 64, "tracking": 0, "detail": 0, "edges": "map", "threshold": 0.4, "stride": stride}
     options |= {"formats": ("probabilities", "masks"), **extra_options}
@@ -108,9 +108,9 @@ def test_merged_shards_equal_the_unsharded_video(
 
 
 @pytest.mark.heavy
-def test_merged_shards_know_their_cuts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_merged_shards_know_their_cuts(tmp_path: Path) -> None:
     """An object is placed anew in each shot, also in one that begins with a shard."""
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: ColorBackend())
+    use_main_network(ColorBackend())
     (clip := tmp_path / "clip").mkdir()
     for index in range(48):
         shot = int(index >= 24) + int(index >= 36)
@@ -169,18 +169,18 @@ def test_a_shard_has_the_maps_of_the_whole_video_for_any_motion_and_cuts(
     assert segment(frames[slice(*shard.needed)]) == segment(frames)
 
 
-def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_detail_network_forgets_its_last_result_at_anchors_and_cuts() -> None:
     def count_runs(inputs: dict[str, np.ndarray]) -> list[np.ndarray]:
         return [2 * np.arctanh(0.99 * inputs["last"]) + 0.1]  # the logits of its last result, and a little more
 
-    monkeypatch.setattr("isomer.objects.filling.detail.load_network", lambda *_, **__: count_runs)
+    use_graph("free_detail", count_runs)
     texture = np.random.default_rng(0).integers(0, 32, (16, 16, 3), np.uint8)
     frames = [
         Frame(i, texture + np.uint8((200, 40, 40) if i < 180 else (90, 0, 0)) + i % 2 * 5, i / 24, "")
         for i in range(200)
     ]
     backend = MixingBackend()
-    monkeypatch.setattr(backend, "start", lambda images, _: lambda: np.ones(images.shape[:3], np.float32))
+    backend.start = lambda images, _: lambda: np.ones(images.shape[:3], np.float32)
     segmenter, shard = Segmenter(backend=backend, size=64, tracking=0, detail=64, ahead=0), Shard(160, 190)
 
     def segment(some_frames: list[Frame]) -> dict[int, int]:

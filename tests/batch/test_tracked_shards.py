@@ -6,6 +6,9 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, SlowToSee, render_boxes
+from stand_ins.limits import set_limits
+from stand_ins.networks import use_main_network
+from stand_ins.work import stop_after_storing
 
 from isomer import Segmenter, segment_video
 from isomer.batch.inputs import Video
@@ -14,7 +17,6 @@ from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
 from isomer.pipeline.loop import MapTask
 from isomer.pipeline.results import Results
-from isomer.pipeline.storage.store import append_maps
 from isomer.pipeline.storage.stored_parts import list_parts
 
 INTERVAL = 144
@@ -27,9 +29,8 @@ class RedBackend(ColorBackend):
 
 
 @pytest.fixture(autouse=True)
-def short_interval(monkeypatch):
-    for module in "objects.tracking.tracked_frames", "batch.shards":
-        monkeypatch.setattr(f"isomer.{module}.RESTART_INTERVAL", INTERVAL)
+def short_interval():
+    set_limits(frames_between_restarts=INTERVAL)
 
 
 def render(last_with_bag, length):
@@ -72,14 +73,14 @@ def test_shards_run_on_while_a_restart_would_lose_something(color_sam, tmp_path,
 
 
 @pytest.mark.slow
-def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path, monkeypatch):
+def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path):
     boxes = [
         MovingBox(RED, (70, 90), lambda n: (20 + n % 2, 50)),
         MovingBox(BLUE, (50, 60), lambda n: (190 + abs(n % 80 - 40), 20 + max(n - 130, 0) * 3 // 4)),
     ]
     frames, truths = zip(*render_boxes(boxes, 280), strict=True)
     write_images(tmp_path / "clip", frames)
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: SlowToSee())
+    use_main_network(SlowToSee())
     options = {"formats": ("probabilities",), "tracking": 448, "detail": 0, "edges": "map"}
     segment_video(tmp_path / "clip", tmp_path / "whole", **options)
 
@@ -97,21 +98,15 @@ def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path,
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("tracking", "start"), [(448, INTERVAL), (0, 100)])
-def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, monkeypatch, tracking, start):
+def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, tracking, start):
     box = MovingBox(RED, (60, 100), lambda n: (20 + 2 * abs(n % 120 - 60), 50))
     write_images(tmp_path / "clip", [frame for frame, _ in render_boxes([box], start + 130)])
     worker, video = BatchWorker(BatchOptions()), Video(tmp_path / "clip", tmp_path / "out")
     worker._stream = Segmenter(backend=RedBackend(), tracking=tracking, detail=0, size=128)._stream
-    shard, drawn = Shard(start, None, bool(tracking), start), []
-
-    def append(maps, *stored):
-        drawn.append(maps.frame.index)
-        if len(drawn) == 120:
-            raise KeyboardInterrupt
-        append_maps(maps, *stored)
+    shard = Shard(start, None, bool(tracking), start)
 
     worker.segment_shard(video, tmp_path / "whole", shard)
-    monkeypatch.setattr("isomer.batch.worker.append_maps", append)
+    drawn = stop_after_storing(119, KeyboardInterrupt)
     with pytest.raises(KeyboardInterrupt):
         worker.segment_shard(video, tmp_path / "stopped", shard)
     worker.segment_shard(video, tmp_path / "stopped", shard)

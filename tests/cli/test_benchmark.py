@@ -2,24 +2,29 @@ from __future__ import annotations
 
 import json
 import sys
-import time
-from datetime import timedelta
 from fractions import Fraction
 from pathlib import Path
-from types import SimpleNamespace
 
 import numpy as np
 import pytest
 import torch
+from stand_ins.clocks import (
+    DAY,
+    let_compositing_take_a_day,
+    let_timing_of_parts_take_a_day,
+    report_openvino_node_times,
+    stop_clock,
+)
+from stand_ins.scripts import measure_fusion_in_this_process
+from stand_ins.shortcuts import benchmark_once
 from torch import nn
 
 from isomer.cli.benchmark import _overrides
 from isomer.cli.main import main
-from isomer.cli.measuring.parts import PartTimer, part_timer
+from isomer.cli.measuring.parts import part_timer
 from isomer.cli.measuring.pipeline import STAGES, benchmark, count_flops
 from isomer.datasets.synthetic.clip import SceneSource, write_clip
 from isomer.datasets.synthetic.scene import Scene
-from isomer.media.drawing import rendering
 from isomer.model.fusion import FeedForward
 from isomer.model.network import Isomer
 from isomer.options import SegmenterOptions
@@ -59,16 +64,9 @@ def test_flops_match_a_count_by_hooks() -> None:
     assert expected < count_flops(network, (96, 64)) < 1.3 * expected
 
 
-def test_command_compares_two_configurations(
-    weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    measurements = []
+def test_command_compares_two_configurations(weights: Path, clip: Path, capsys: pytest.CaptureFixture[str]) -> None:
 
-    def measure_once(*arguments: object) -> list[object]:  # for both forms of the report
-        measurements[:] = measurements or benchmark(*arguments)
-        return measurements
-
-    monkeypatch.setattr("isomer.cli.measuring.benchmark", measure_once)
+    benchmark_once()  # for both forms of the report
     arguments = ["benchmark", "--video", clip, "--model", weights, "--size", 64, "--tracking=0", "--detail=0"]
     arguments += ["--backend", "torch", "--device", "cpu", "--repeats", 2]
     arguments += ["--against", "batch=2", "size=96", "key-interval=1"]
@@ -119,18 +117,11 @@ def test_openvino_reports_parts_and_runs_exported_files(
 
 
 @pytest.mark.heavy
-def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path) -> None:
     """The nodes are real, their times are not: 1, 5 and 3 seconds in three runs, of which OpenVINO reports means."""
-    ov = pytest.importorskip("openvino")
-    profile, means, counts = ov.InferRequest.profiling_info.fget, iter([1, 3, 3]), []
+    pytest.importorskip("openvino")
 
-    def profile_with_known_times(request: object) -> list[SimpleNamespace]:
-        names = [node.node_name for node in profile(request) if node.status == node.Status.EXECUTED]
-        counts.append(len(names))
-        mean = timedelta(seconds=next(means))
-        return [SimpleNamespace(node_name=name, real_time=mean) for name in names]
-
-    monkeypatch.setattr(ov.InferRequest, "profiling_info", property(profile_with_known_times))
+    counts = report_openvino_node_times([1, 3, 3])
     images = np.zeros((1, 96, 96, 3), np.uint8)
     time_parts = part_timer(create_backend(weights, "openvino"), images.shape)
     first, second, third = (sum(time_parts(images, images).values()) for _ in range(3))
@@ -139,15 +130,10 @@ def test_parts_sum_up_the_time_of_their_nodes_in_each_run(weights: Path, monkeyp
 
 
 @pytest.mark.heavy
-def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path) -> None:
     """Timing the parts slows the network; here the clock jumps by a day."""
-    clock, jumps = time.perf_counter, []
-    monkeypatch.setattr(time, "perf_counter", lambda: clock() + sum(jumps))
 
-    def slow_timer(*_: object) -> PartTimer:
-        return lambda *_: jumps.append(86_400) or {"head": 2.0}
-
-    monkeypatch.setattr("isomer.cli.measuring.pipeline.part_timer", slow_timer)
+    let_timing_of_parts_take_a_day({"head": 2.0})
     (result,) = benchmark(
         [SegmenterOptions(model=str(weights), size=64, tracking=0, detail=0, backend="torch", device="cpu")],
         clip,
@@ -155,26 +141,23 @@ def test_timing_of_parts_does_not_slow_the_network(weights: Path, clip: Path, mo
         rounds=1,
     )
     assert result.parts == {"head": [2.0, 2.0]}
-    assert max(result.stages["network"]) < 86_400
+    assert max(result.stages["network"]) < DAY
 
 
-def test_a_stage_is_timed_without_those_that_it_calls(monkeypatch: pytest.MonkeyPatch) -> None:
-    clock = [0.0]
-    monkeypatch.setattr(time, "perf_counter", lambda: sum(clock))
+def test_a_stage_is_timed_without_those_that_it_calls() -> None:
+    clock = stop_clock()
     with record_stages() as stages, timed("outer"):
-        for _ in timed_items("inner", map(clock.append, (1, 2))):
-            clock.append(10)
+        for _ in timed_items("inner", map(clock.advance, (1, 2))):
+            clock.advance(10)
     assert stages == {"inner": [1, 2], "outer": [20]}
 
 
 @pytest.mark.heavy
-def test_the_requested_format_is_measured(weights: Path, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    clock, jumps = time.perf_counter, []
-    monkeypatch.setattr(time, "perf_counter", lambda: clock() + sum(jumps))
-    monkeypatch.setattr(rendering, "place_over", lambda image, *_: jumps.append(86_400) or image)
+def test_the_requested_format_is_measured(weights: Path, clip: Path) -> None:
+    let_compositing_take_a_day()
     options = SegmenterOptions(model=str(weights), size=64, tracking=0, detail=0, backend="torch", device="cpu")
     (result,) = benchmark([options], clip, repeats=2, rounds=1, output_format="composite")
-    assert min(*result.stages["overlay and encode"], *result.path) > 86_400
+    assert min(*result.stages["overlay and encode"], *result.path) > DAY
 
 
 @pytest.mark.heavy
@@ -236,12 +219,9 @@ def test_video_with_one_frame_is_refused(scene: Scene, tmp_path: Path, capsys: p
 
 @pytest.mark.heavy
 def test_fusion_benchmark_runs(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    """In this process, because each new one would import PyTorch; the settings of PyTorch stay."""
     import fusion
 
-    monkeypatch.setattr(fusion, "_measure_in_new_process", fusion.measure)
-    monkeypatch.setattr(torch, "set_num_threads", lambda _: None)
-    monkeypatch.setattr(torch.backends.mha, "set_fastpath_enabled", lambda _: None)
+    measure_fusion_in_this_process()
     options = ["--encoders", "mobilenet_v2", "--sizes", "64", "--attentions", "fused", "--repeats", "1"]
     monkeypatch.setattr(sys, "argv", ["fusion.py", *options])
     fusion.main()

@@ -16,6 +16,8 @@ import av
 import cv2
 import numpy as np
 import pytest
+from stand_ins.packages import uninstall
+from stand_ins.work import forbid_work
 
 from isomer.cli.main import build_parser, main
 from isomer.media import DamagedVideoWarning
@@ -282,12 +284,10 @@ BAD = {
     ],
 )
 def test_predict_refuses_bad_input_before_it_loads_the_model(
-    run: Run, folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, arguments: list[str], message: str
+    run: Run, folder: Path, tmp_path: Path, arguments: list[str], message: str
 ) -> None:
-    def fail_on_load(*_: object, **__: object) -> None:
-        raise AssertionError("the model was loaded")
 
-    monkeypatch.setattr("isomer.pipeline.Segmenter", fail_on_load)
+    forbid_work("loading networks")
     (tmp_path / "dataset" / "camel").mkdir(parents=True)
     cv2.imwrite(str(tmp_path / "dataset" / "camel" / "0.png"), np.zeros((32, 32, 3), np.uint8))
     (tmp_path / "mixed").mkdir()
@@ -488,9 +488,9 @@ def test_file_name_after_two_dashes_may_start_with_a_dash(words: str) -> None:
 
 @pytest.mark.parametrize("command_name", ["completion", "export", "prune", "train"])
 def test_missing_package_is_reported_before_missing_arguments(
-    command_name: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    command_name: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
+    uninstall("shtab", "torch")
     assert main([command_name]) == 2
     stderr = capsys.readouterr().err
     assert stderr.startswith(f"isomer: isomer {command_name}: needs ")

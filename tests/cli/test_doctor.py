@@ -6,20 +6,21 @@ import json
 import os
 import subprocess
 import sys
-from functools import cache
-from importlib import metadata
-from importlib.machinery import ModuleSpec
 from pathlib import Path
 
 import av
 import cv2
 import numpy as np
 import pytest
+from stand_ins.devices import pretend_devices, pretend_gpu_driver, pretend_unusable_cuda_in_pytorch
+from stand_ins.machines import name_processor, pretend_control_groups
+from stand_ins.packages import break_warping, damage_opencv, install, remove_codecs, uninstall
+from stand_ins.shortcuts import run_self_test_once, skip_self_test
 
 import isomer
-from isomer.cli.checks import installation, networks, self_test
+from isomer.cli.checks import installation, self_test
 from isomer.cli.checks.machine import check_cache, check_gpu
-from isomer.cli.checks.result import CheckResult, CheckState
+from isomer.cli.checks.result import CheckState
 from isomer.cli.main import main
 from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.datasets.synthetic.clip import SceneSource
@@ -48,28 +49,19 @@ def report(capsys: Capture) -> dict:
 
 
 @pytest.fixture
-def no_self_test(monkeypatch: Patch) -> None:
-    """Leave out the self-test of the backends, which takes seconds."""
-    monkeypatch.setattr(self_test, "check_backend", lambda name: CheckResult(name, CheckState.ok, "not tested"))
-    monkeypatch.setattr(networks, "check_networks", lambda: CheckResult("networks", CheckState.ok, "not tested"))
-
-
-check_backend_once, check_networks_once = cache(self_test.check_backend), cache(networks.check_networks)
+def no_self_test() -> None:
+    skip_self_test()
 
 
 @pytest.fixture
-def one_self_test(monkeypatch: Patch) -> None:
-    """Run the self-test of each backend once for all tests that only read its report."""
-    monkeypatch.setattr(self_test, "check_backend", check_backend_once)
-    monkeypatch.setattr(networks, "check_networks", check_networks_once)
+def one_self_test() -> None:
+    run_self_test_once()
 
 
 @pytest.mark.heavy
 @pytest.mark.usefixtures("one_self_test")
-def test_report_fits_one_screen(capsys: Capture, monkeypatch: Patch) -> None:
-    monkeypatch.setattr(
-        "isomer.runtime.machine.processor", lambda: "a processor with a name of sixty characters, as some have it"
-    )
+def test_report_fits_one_screen(capsys: Capture) -> None:
+    name_processor("a processor with a name of sixty characters, as some have it")
     assert main(["doctor"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) <= 24
@@ -118,21 +110,18 @@ def test_stored_maps_match_the_rendered_scene() -> None:
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize("function", ["pipeline.maps.smoothing.warp_backward", "flow.interpolation.look_up"])
-def test_self_test_detects_wrong_warping(monkeypatch: Patch, function: str) -> None:
+@pytest.mark.parametrize("stage", ["smoothing", "interpolation"])
+def test_self_test_detects_wrong_warping(stage: str) -> None:
     """Warping is used for the smoothing of key frames and for the interpolation."""
 
-    def repeat_first_row(other: np.ndarray, flow: np.ndarray) -> np.ndarray:
-        return np.repeat(other[:1, : flow.shape[1]], len(flow), axis=0)  # the flow may be that of a window
-
-    monkeypatch.setattr(f"isomer.{function}", repeat_first_row)
+    break_warping(stage)
     result = self_test.check_backend("openvino")
     assert result.state is CheckState.wrong
     assert "masks are wrong" in result.message
 
 
-def test_missing_backends_are_reported_with_the_command_that_installs_them(capsys: Capture, monkeypatch: Patch) -> None:
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
+def test_missing_backends_are_reported_with_the_command_that_installs_them(capsys: Capture) -> None:
+    uninstall("openvino", "onnxruntime", "torch")
     output = report(capsys)
     assert [output["findings"][name]["state"] for name in BACKENDS[1:]] == ["absent"] * 3
     assert output["findings"]["onnx"]["says"] == f"needs onnxruntime; {how_to_install('onnx')}"
@@ -169,19 +158,11 @@ def test_other_commands_suggest_the_doctor(damaged_pyav: dict[str, str]) -> None
     assert process.stderr == "isomer: libavcodec.so.62: cannot open shared object file; run isomer doctor\n"
 
 
-def install(folder: Path, name: str, version: str) -> None:
-    """Add the metadata of an installed package to a folder."""
-    home = folder / f"{name.replace('-', '_')}-{version}.dist-info"
-    home.mkdir()
-    (home / "METADATA").write_text(f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n")
-
-
 @pytest.mark.usefixtures("no_self_test")
-def test_two_opencv_packages_give_a_warning(tmp_path: Path, capsys: Capture, monkeypatch: Patch) -> None:
+def test_two_opencv_packages_give_a_warning(tmp_path: Path, capsys: Capture) -> None:
     installed_name = next(name for name in installation._OPENCVS if installation._version(name))
     other_name = next(name for name in installation._OPENCVS if not installation._version(name))
     install(tmp_path, other_name, "4.12.0.88")
-    monkeypatch.syspath_prepend(tmp_path)
     with pytest.warns(UserWarning, match=r'overwrite each other.s files; .*pip install ".+"; run isomer doctor'):
         assert main(["segment", "missing.mp4"]) == 2
     finding = report(capsys)["findings"]["opencv"]
@@ -192,10 +173,10 @@ def test_two_opencv_packages_give_a_warning(tmp_path: Path, capsys: Capture, mon
     assert other_name in finding["says"]
 
 
-@pytest.mark.parametrize("spec", [None, ModuleSpec("cv2", None)], ids=["nothing", "a folder without code"])
+@pytest.mark.parametrize("keeps_folder", [False, True], ids=["nothing", "a folder without code"])
 @pytest.mark.usefixtures("no_self_test")
-def test_remains_of_opencv_are_refused(capsys: Capture, monkeypatch: Patch, spec: ModuleSpec | None) -> None:
-    monkeypatch.setattr(installation, "find_spec", lambda name: spec)
+def test_remains_of_opencv_are_refused(capsys: Capture, keeps_folder: bool) -> None:
+    damage_opencv(keeps_folder=keeps_folder)
     assert main(["segment", "missing.mp4"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
     assert line.startswith("isomer: OpenCV is damaged; run: pip uninstall -y opencv-")
@@ -224,9 +205,9 @@ def test_version_comparison_matches_pip() -> None:
 
 
 @pytest.mark.usefixtures("no_self_test")
-def test_unsupported_versions_are_reported(capsys: Capture, monkeypatch: Patch) -> None:
+def test_unsupported_versions_are_reported(tmp_path: Path, capsys: Capture) -> None:
     requirements = ["av>=99,<100", "numpy>=2.0,<3", 'nncf>=3.0,<4; extra == "int8"', "opencv-python-headless>=1,<2"]
-    monkeypatch.setattr(metadata, "requires", lambda name: requirements)
+    install(tmp_path, "isomer-vos", isomer.__version__, requires=requirements)
     output = report(capsys)
     assert output["wrong"] == ["packages", "opencv"]
     assert (
@@ -237,9 +218,9 @@ def test_unsupported_versions_are_reported(capsys: Capture, monkeypatch: Patch) 
     assert 'run: pip install "opencv-python-headless>=1,<2"' in output["findings"]["opencv"]["says"]
 
 
-def test_missing_codecs_are_reported(monkeypatch: Patch) -> None:
+def test_missing_codecs_are_reported() -> None:
     assert installation.check_codecs().state is CheckState.ok
-    monkeypatch.setattr(av, "codecs_available", av.codecs_available - {"libvpx-vp9", "libdav1d", "libaom-av1"})
+    remove_codecs("libvpx-vp9", "libdav1d", "libaom-av1")
     result = installation.check_codecs()
     assert result.state is CheckState.wrong
     assert result.message.startswith("FFmpeg cannot write VP9 and cannot read AV1; run: pip install ")
@@ -265,30 +246,31 @@ def test_unwritable_cache_is_reported(tmp_path: Path, capsys: Capture, monkeypat
 
 
 @pytest.fixture
-def gpu_driver(monkeypatch: Patch) -> None:
-    monkeypatch.setattr("isomer.runtime.devices.has_gpu_driver", lambda: True)
+def gpu_driver() -> None:
+    pretend_gpu_driver()
 
 
-def test_two_packages_of_onnx_runtime_are_reported(monkeypatch: Patch) -> None:
-    monkeypatch.setattr(installation, "_version", {"onnxruntime": "1.22.0", "onnxruntime-gpu": "1.22.0"}.get)
+def test_two_packages_of_onnx_runtime_are_reported(tmp_path: Path) -> None:
+    for name in "onnxruntime", "onnxruntime-gpu":
+        install(tmp_path, name, "1.22.0")
     result = installation.check_packages()
     assert result.state is CheckState.wrong
     assert "pip uninstall -y onnxruntime-gpu onnxruntime; then install only onnxruntime-gpu" in result.message
 
 
-def test_gpu_without_pytorch_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:
-    monkeypatch.setattr("isomer.cli.checks.machine.find_spec", lambda name: None)
+def test_gpu_without_pytorch_is_reported(gpu_driver: None) -> None:
+    uninstall("torch")
     result = check_gpu()
     assert result.state is CheckState.absent
     assert result.message.endswith('pip install "onnxruntime-gpu[cuda,cudnn]"') or sys.platform == "darwin"
 
 
 @pytest.mark.filterwarnings("ignore:Specified provider")
-def test_cuda_without_its_libraries_is_reported(gpu_driver: None, monkeypatch: Patch) -> None:
+def test_cuda_without_its_libraries_is_reported(gpu_driver: None) -> None:
     ort = pytest.importorskip("onnxruntime")
     if "CUDAExecutionProvider" in ort.get_available_providers():
         pytest.skip("CUDA may work here")
-    monkeypatch.setattr("isomer.runtime.devices.list_onnx_devices", lambda: ["cuda"])
+    pretend_devices(onnx=["cuda"])
     result = check_gpu()
     assert result.state is CheckState.wrong
     assert "onnxruntime-gpu[cuda,cudnn]" in result.message
@@ -302,17 +284,12 @@ def test_cuda_without_its_libraries_is_reported(gpu_driver: None, monkeypatch: P
     ],
 )
 def test_unusable_gpu_is_reported_with_the_reason(
-    gpu_driver: None, monkeypatch: Patch, cuda_version: str | None, state: CheckState, message: str
+    gpu_driver: None, cuda_version: str | None, state: CheckState, message: str
 ) -> None:
-    torch = pytest.importorskip("torch", reason="needs PyTorch")
+    pytest.importorskip("torch", reason="needs PyTorch")
 
-    def refuse() -> None:
-        raise RuntimeError("The NVIDIA driver on your system is too old (found version 11040).\nPlease update it.")
-
-    monkeypatch.setattr("isomer.runtime.backends.pytorch.best_device", lambda: "cpu")
-    monkeypatch.setattr(torch.version, "cuda", cuda_version)
-    monkeypatch.setattr(torch.version, "hip", None)
-    monkeypatch.setattr(torch.cuda, "init", refuse)
+    error = "The NVIDIA driver on your system is too old (found version 11040).\nPlease update it."
+    pretend_unusable_cuda_in_pytorch(cuda_version, error)
     result = check_gpu()
     assert result.state is state
     assert message in result.message
@@ -328,11 +305,9 @@ def test_limits_match_ulimit() -> None:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads Linux's files")
-def test_memory_limit_follows_the_limit_of_a_container(tmp_path: Path, monkeypatch: Patch) -> None:
+def test_memory_limit_follows_the_limit_of_a_container(tmp_path: Path) -> None:
     lines = dict(line.split(":") for line in Path("/proc/meminfo").read_text().splitlines())
     physical = int(lines["MemTotal"].split()[0]) * 1024
-    file = tmp_path / "memory.max"
-    monkeypatch.setattr(machine, "_find_groups", lambda _: [tmp_path])
-    for text, expected in (("max\n", physical), ("1000000\n", 1_000_000)):
-        file.write_text(text)
+    for text, expected in (("max", physical), ("1000000", 1_000_000)):
+        pretend_control_groups(tmp_path, "0::/", {"memory.max": text})
         assert machine.memory_limit() == expected

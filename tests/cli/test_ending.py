@@ -9,9 +9,9 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from stand_ins.disks import after_creating_partial_output
 
 from isomer.cli.main import main
-from isomer.system.files import FileTransaction
 
 if not hasattr(signal, "SIGHUP"):
     pytest.skip("the system ends a command otherwise", allow_module_level=True)
@@ -49,26 +49,19 @@ def signal_number(request: pytest.FixtureRequest) -> Iterator[signal.Signals]:
 
 
 @pytest.fixture
-def partial_paths(signal_number: signal.Signals, monkeypatch: pytest.MonkeyPatch) -> list[Path]:
+def partial_paths(signal_number: signal.Signals) -> list[Path]:
     """Send the signal twice whenever a partial file or folder is created; return the list of their paths."""
     paths: list[Path] = []
 
-    def patch_method(method_name: str) -> None:
-        original = getattr(FileTransaction, method_name)
+    def send_signal_twice(path: Path) -> None:
+        paths.append(path)
+        assert path.exists()
+        try:
+            signal.raise_signal(signal_number)
+        finally:
+            signal.raise_signal(signal_number)
 
-        def create_and_signal(self: FileTransaction, path: Path) -> Path:
-            paths.append(original(self, path))
-            assert paths[-1].exists()
-            try:
-                signal.raise_signal(signal_number)
-            finally:
-                signal.raise_signal(signal_number)
-            return paths[-1]
-
-        monkeypatch.setattr(FileTransaction, method_name, create_and_signal)
-
-    for method_name in ("file", "folder"):
-        patch_method(method_name)
+    after_creating_partial_output(send_signal_twice)
     return paths
 
 

@@ -2,24 +2,16 @@
 
 from __future__ import annotations
 
-import io
 import shutil
-import sys
 from pathlib import Path
 
 import cv2
 import numpy as np
 import pytest
+from stand_ins.terminals import type_on_terminal
+from stand_ins.work import finish_videos_at_once
 
 from isomer.cli.main import main
-from isomer.pipeline import Summary
-
-
-class Terminal(io.StringIO):
-    """Standard input of somebody who types an answer."""
-
-    def isatty(self) -> bool:
-        return True
 
 
 @pytest.fixture
@@ -111,10 +103,10 @@ def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
     ],
 )
 def test_hints_name_the_remedies_that_are_left(
-    words: str, remedies: list[str], folder: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    words: str, remedies: list[str], folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     (folder / "clip.isomer.json").touch()
-    monkeypatch.setattr("isomer.pipeline.video.write_video", lambda *_, **__: Summary(outputs=[], frames=3, seconds=1))
+    finish_videos_at_once()
     assert main(words.split()) == 0
     assert len(caplog.messages) == len(remedies)
     assert all(remedy in hint for remedy, hint in zip(remedies, caplog.messages, strict=True))
@@ -133,14 +125,13 @@ def test_image_argument_gets_a_hint_to_use_background(folder: Path, capsys: pyte
     [("y\n", [], True), ("\n", [], False), ("", [], False), ("n\n", ["--overwrite"], True)],
 )
 def test_a_file_of_the_user_is_replaced_only_after_a_yes(
-    answer: str, flags: list[str], is_replaced: bool, folder: Path, monkeypatch: pytest.MonkeyPatch
+    answer: str, flags: list[str], is_replaced: bool, folder: Path
 ) -> None:
     cv2.imwrite(str(folder / "0.png"), np.full((32, 32), 255, np.uint8))
     (folder / "masks").mkdir()
     (folder / "0.png").rename(folder / "masks" / "0.png")
     (folder / "mine.zip").write_text("mine")
-    monkeypatch.setattr(sys, "stdin", Terminal(answer))
-    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    type_on_terminal(answer)
     assert main(["convert", "masks", "-o", "mine.zip", "-q", *flags]) == (0 if is_replaced else 2)
     assert ((folder / "mine.zip").read_bytes() != b"mine") == is_replaced
 
@@ -162,30 +153,26 @@ def test_a_file_of_the_user_is_replaced_only_after_a_yes(
     ],
 )
 def test_every_command_asks_before_it_replaces_a_file(
-    words: str, folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    words: str, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     for name in ("mine", "mine.mp4", "mine.csv", "mine.bin", "mine.safetensors"):
         (folder / name).write_text("mine")
-    monkeypatch.setattr(sys, "stdin", Terminal("n\n"))
-    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    type_on_terminal("n\n")
     assert main(words.split()) == 2
     assert "exists; replace it? [y/N]" in capsys.readouterr().err
     assert {file.read_text() for file in folder.glob("mine*")} == {"mine"}
 
 
-def test_folder_with_images_of_the_user_is_not_replaced_without_a_yes(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_folder_with_images_of_the_user_is_not_replaced_without_a_yes(folder: Path) -> None:
     for name in ("photos", "masks"):
         (folder / name).mkdir()
         cv2.imwrite(str(folder / name / "0.png"), np.full((32, 32), 255, np.uint8))
     before = (folder / "photos" / "0.png").read_bytes()
-    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
-    monkeypatch.setattr(sys, "stdin", Terminal("\n"))
+    type_on_terminal("\n")
     assert main(["convert", "masks", "--format", "masks", "-o", "photos", "-q"]) == 2
     assert (folder / "photos" / "0.png").read_bytes() == before
     assert main(["convert", "masks", "--format", "masks", "-o", "new", "-q"]) == 0
-    monkeypatch.setattr(sys, "stdin", Terminal(""))  # our own images need no answer
+    type_on_terminal("")  # our own images need no answer
     assert main(["convert", "masks", "--format", "masks", "-o", "new", "-q"]) == 0
 
 
@@ -198,7 +185,7 @@ def test_folder_with_images_of_the_user_is_not_replaced_without_a_yes(
 )
 @pytest.mark.usefixtures("color_network")
 def test_a_default_name_is_free_on_a_terminal_and_otherwise_its_replacement_is_named(
-    words: str, names: list[str], folder: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    words: str, names: list[str], folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     def run(*flags: str) -> str:
         caplog.clear()
@@ -211,8 +198,7 @@ def test_a_default_name_is_free_on_a_terminal_and_otherwise_its_replacement_is_n
     assert "replaced" not in run()
     assert run() == f"replaced the earlier {first[0]}, {first[1]}"
     first[0].write_text("earlier")
-    monkeypatch.setattr(sys, "stdin", Terminal())
-    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    type_on_terminal("")
     assert "replaced" not in run()
     assert first[0].read_text() == "earlier"
     assert all(Path(name.format("-2")).exists() for name in names)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import errno
 import io
 import os
 import shlex
@@ -13,11 +12,11 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Event
-from types import SimpleNamespace
 
 import av
 import pytest
 from drawn_objects import RED, MovingBox, render_boxes
+from stand_ins.terminals import break_pipe_as_windows_does, keep_standard_output
 
 from isomer.cli.main import main
 from isomer.media import open_frames
@@ -141,9 +140,9 @@ def test_other_files_arrive_whole(
 
 @pytest.mark.parametrize("name", ["cutout", "coco"])
 def test_a_reader_that_leaves_ends_the_run_quietly(
-    clip: Path, pool: ThreadPoolExecutor, name: str, capfd: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+    clip: Path, pool: ThreadPoolExecutor, name: str, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("isomer.cli.main._drop_output", lambda: None)  # it would drop that of the tests
+    keep_standard_output()
     pool.submit(lambda: Path("out").open("rb").close())
     assert main([str(clip), "--format", name, "-o", "out", "-q", *QUICK]) == 1
     assert capfd.readouterr() == ("", "")
@@ -205,13 +204,7 @@ def test_live_says_first_what_it_hides(clip: Path, caplog: pytest.LogCaptureFixt
     assert caplog.messages[0].startswith("hiding what stands out or moves")
 
 
-def test_a_reader_that_leaves_on_windows_ends_the_run_quietly_too(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    def run(_: object) -> int:
-        monkeypatch.setattr("isomer.cli.main.sys", SimpleNamespace(platform="win32", stderr=sys.stderr))
-        raise OSError(errno.EINVAL, "Invalid argument")
+def test_a_reader_that_leaves_on_windows_ends_the_run_quietly_too(capsys: pytest.CaptureFixture[str]) -> None:
 
-    monkeypatch.setattr("isomer.cli.models.run", run)
-    monkeypatch.setattr("isomer.cli.main._drop_output", lambda: None)
+    break_pipe_as_windows_does("models")
     assert (main(["models"]), capsys.readouterr().err) == (1, "")

@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
 from PIL import Image
+from stand_ins.shortcuts import export_an_addition
 
 from isomer import segment_video
 from isomer.cli.main import main
@@ -139,21 +140,12 @@ def test_plots_keep_other_images(capsys: pytest.CaptureFixture[str]) -> None:
     ],
 )
 def test_export_keeps_files_that_are_not_named(
-    options: str, name: str, weights: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    options: str, name: str, weights: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """The real writers get one addition in place of the network, which takes long to convert."""
     for package in ("onnxscript", "onnxruntime", "openvino"):
         pytest.importorskip(package)
-    import torch
 
-    from isomer.runtime.exporting import export
-
-    class Addition(torch.nn.Module):
-        def forward(self, frames: torch.Tensor, flows: torch.Tensor) -> torch.Tensor:
-            return frames + flows
-
-    graph = export.Graph(Addition().eval(), (torch.zeros(2, 64, 96), torch.ones(2, 64, 96)), 1, "sum", 32, "dinov2")
-    monkeypatch.setattr(export, "create_graph", lambda *_, **__: graph)
+    export_an_addition()
     for file in ("runs/best.safetensors", name):  # a checkpoint as a training writes it
         Path(file).parent.mkdir(exist_ok=True)
         Path(file).write_bytes(weights.read_bytes())

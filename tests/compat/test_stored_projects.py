@@ -12,6 +12,8 @@ import cv2
 import numpy as np
 import pytest
 from PIL import Image
+from stand_ins.networks import forbid_tracker
+from stand_ins.work import forbid_work
 
 from isomer.masks import iou
 from isomer.objects.corrections import Correction, Stroke
@@ -119,8 +121,8 @@ def read_steps(project: Path) -> list[np.ndarray]:
         return [np.array([cv2.resize(values, opened.project.size) for values in step.maps]) for step in steps]
 
 
-def test_a_correction_of_0_7_0_is_limited_without_a_network(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
+def test_a_correction_of_0_7_0_is_limited_without_a_network(tmp_path: Path) -> None:
+    forbid_tracker()
     project = copy_project("r8/project/cars.isomer.json", tmp_path)
     _, first, second = read_steps(project)
     frame = read_project(project).corrections[1].frame
@@ -133,8 +135,8 @@ def test_a_correction_of_0_7_0_is_limited_without_a_network(tmp_path: Path, monk
     np.testing.assert_array_equal(read_steps(project)[-1], first)
 
 
-def test_a_correction_of_0_7_0_is_deleted_and_the_later_one_stays(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
+def test_a_correction_of_0_7_0_is_deleted_and_the_later_one_stays(tmp_path: Path) -> None:
+    forbid_tracker()
     project = copy_project("r8/project/cars.isomer.json", tmp_path)
     automatic, first, second = (maps > 127 for maps in read_steps(project))
     add_corrections(project, delete=[1])
@@ -232,11 +234,11 @@ def test_damaged_files_in_the_cache_of_format_1_are_made_again(tmp_path: Path, c
             assert len(opened.results.corrections) == 3
 
 
-def test_format_1_is_converted_once_and_backed_up_before_a_change(tmp_path: Path, color_sam, monkeypatch) -> None:
+def test_format_1_is_converted_once_and_backed_up_before_a_change(tmp_path: Path, color_sam) -> None:
     project = copy_project("r3/project/added.isomer.json", tmp_path)
     original = [project.with_suffix(suffix).read_bytes() for suffix in (".json", ".zip")]
     with open_project(project):
-        monkeypatch.setattr("isomer.pipeline.storage.migration._add_corrections", None)
+        forbid_work("migrating corrections")
     with pytest.warns(UserWarning, match=r"with an earlier Isomer, use added\.format-1\.isomer\.json"):
         add_corrections(project, undo=True)
     assert [(tmp_path / f"added.format-1.isomer.{suffix}").read_bytes() for suffix in ("json", "zip")] == original

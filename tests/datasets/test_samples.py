@@ -7,16 +7,16 @@ import cv2
 import numpy as np
 import pytest
 import torch
+from stand_ins.training import fix_augmentation
 
 from isomer.datasets.layouts import find_sequences
 from isomer.datasets.synthetic.clip import SceneSource, write_sequence
-from isomer.datasets.synthetic.motion import Motion, similarity
+from isomer.datasets.synthetic.motion import similarity
 from isomer.datasets.synthetic.scene_sampler import SceneSampler
 from isomer.errors import InputError
 from isomer.flow import flow_to_image
 from isomer.flow.kitti import write_kitti_flow
 from isomer.media.images.files import write_image
-from isomer.training import samples as samples_module
 from isomer.training.config import DataConfig, OptimizerConfig, TrainConfig
 from isomer.training.samples import TrainingSamples, collate
 
@@ -178,9 +178,7 @@ def test_stored_flow_is_used_for_each_temporal_step(stills: Path, videos: Path, 
     assert 0.12 < fraction < 0.38  # half of those that have some
 
 
-def test_stored_flow_is_warped_like_the_frames(
-    stills: Path, videos: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_stored_flow_is_warped_like_the_frames(stills: Path, videos: Path, tmp_path: Path) -> None:
     """The crop moves a pixel and the target of its vector; compared pixel by pixel."""
     shutil.copytree(videos / "0", tmp_path / "0")
     rng = np.random.default_rng(4)
@@ -189,10 +187,7 @@ def test_stored_flow_is_warped_like_the_frames(
         write_kitti_flow(tmp_path / "0/flow_2" / f"{path.stem}.png", field)
     crop = similarity(0.05, 1.3, (48, 36), (31.5, 31.5), mirror=True)
     camera = similarity(0.02, 1.01, (32, 32), (33.0, 31.0))
-    monkeypatch.setattr(samples_module, "random_crop", lambda *_: crop)
-    monkeypatch.setattr(Motion, "__call__", lambda *_: camera)
-    flows = []
-    monkeypatch.setattr(samples_module, "flow_to_image", lambda flow: flows.append(flow) or flow_to_image(flow))
+    flows = fix_augmentation(crop, camera)
     stored = create_samples(stills, tmp_path, real=1.0, max_step=2)
     steps = []
     for i in range(12):

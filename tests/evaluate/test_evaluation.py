@@ -14,6 +14,8 @@ import numpy as np
 import pytest
 from palettes import write_palette
 from PIL import Image
+from stand_ins.machines import pretend_cores, refuse_processes
+from stand_ins.packages import choose_plot_backend, record_plotted_texts, uninstall
 
 from isomer.cli import evaluate as evaluate_command
 from isomer.cli.main import main
@@ -607,8 +609,8 @@ def test_all_plots_are_written_and_not_blank(two_methods, tmp_path):
         assert image.std() > 5, file
 
 
-def test_plots_without_matplotlib_name_the_extra_to_install(dataset, monkeypatch, tmp_path):
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
+def test_plots_without_matplotlib_name_the_extra_to_install(dataset, tmp_path):
+    uninstall("matplotlib")
     with pytest.raises(InputError, match=r'pip install ".+\[plots\]"'):
         plots.save_plots(evaluate_zvos(*dataset), tmp_path)
 
@@ -653,13 +655,11 @@ def test_unusual_names_are_scored_and_stay_text(tmp_path):
 
 
 @pytest.mark.heavy
-def test_names_stay_text_in_plots_and_the_backend_stays(tmp_path, monkeypatch):
+def test_names_stay_text_in_plots_and_the_backend_stays(tmp_path):
     matplotlib = pytest.importorskip("matplotlib")
-    from matplotlib.backends.backend_agg import RendererAgg
 
-    drawn_texts = set()
-    monkeypatch.setattr(RendererAgg, "draw_text", lambda *words, ismath, **_: drawn_texts.add((words[4], bool(ismath))))
-    monkeypatch.setitem(matplotlib.rcParams, "backend", "svg")
+    drawn_texts = record_plotted_texts()
+    choose_plot_backend("svg")
     for folder in ("gt", "_old"):
         _write(tmp_path / folder / "$5_^$" / "0.png", _disk(20))
     plots.save_plots(evaluate_zvos(tmp_path / "_old", tmp_path / "gt", "all-frames", measures=["J"]), tmp_path)
@@ -669,17 +669,13 @@ def test_names_stay_text_in_plots_and_the_backend_stays(tmp_path, monkeypatch):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs the affinity of processes")
-@pytest.mark.parametrize(("cores", "code"), [({5}, 0), ({5, 6}, 2)])
+@pytest.mark.parametrize(("cores", "code"), [(1, 0), (2, 2)])
 def test_command_starts_processes_only_for_several_cores_and_names_the_option_if_it_cannot(
-    cores, code, dataset, monkeypatch, capsys
+    cores, code, dataset, capsys
 ):
-    def refuse(*_, **__):  # as without /dev/shm
-        raise OSError(38, "Function not implemented")
 
-    monkeypatch.setattr("multiprocessing.synchronize.SemLock.__init__", refuse)
-    monkeypatch.setattr("isomer.runtime.machine._find_groups", lambda _: [])
-    monkeypatch.setattr("os.sched_getaffinity", lambda _: cores)
-    monkeypatch.setattr("os.cpu_count", lambda: 64)
+    refuse_processes()
+    pretend_cores(cores)
     assert main(["evaluate", "zvos", *map(str, dataset)]) == code
     message = "isomer: --workers 2: cannot start processes here (Function not implemented); use 1\n"
     assert capsys.readouterr().err == (message if code else "")

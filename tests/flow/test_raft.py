@@ -3,13 +3,13 @@ from __future__ import annotations
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from importlib.util import find_spec
 from pathlib import Path
 
 import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from stand_ins.packages import uninstall
 
 from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError, MissingPackageError
@@ -180,20 +180,13 @@ def test_raft_runs_without_pytorch() -> None:
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
-def test_raft_falls_back_to_onnx_runtime_and_names_the_package_if_both_are_missing(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_raft_falls_back_to_onnx_runtime_and_names_the_package_if_both_are_missing() -> None:
     pytest.importorskip("onnxruntime")
-    missing = {"openvino"}
+    uninstall("openvino")
 
-    def find_installed_spec(name: str) -> object:
-        return None if name in missing else find_spec(name)
-
-    monkeypatch.setattr("isomer.runtime.devices.find_spec", find_installed_spec)
-    monkeypatch.setattr("isomer.errors.find_spec", find_installed_spec)
     blank = np.zeros((64, 64, 3), np.uint8)
     assert RAFTFlow(1, 64).estimate(blank, blank).shape == (64, 64, 2)
-    missing.add("onnxruntime")
+    uninstall("onnxruntime")
     with pytest.raises(MissingPackageError, match=r"needs openvino; .*pip install"):
         RAFTFlow()
 

@@ -17,7 +17,6 @@ from isomer.media import OUTPUT_FORMATS, SegmentedFrame, open_frames, open_outpu
 from isomer.media.images.files import write_image
 
 SIZE = (64, 48)
-RATE = 48_000
 EVENT = 0.1
 """Duration of a flash and its beep, in seconds."""
 SAMPLE_FORMATS = {
@@ -28,9 +27,9 @@ SAMPLE_FORMATS = {
 FORMAT_BY_SUFFIX = {".mp4": "overlay", ".mkv": "overlay", ".mov": "prores", ".webm": "cutout"}
 
 
-def beeps(events: Sequence[float], start: float, end: float, channels: int) -> NDArray[np.float32]:
+def beeps(events: Sequence[float], start: float, end: float, channels: int, rate: int) -> NDArray[np.float32]:
     """Audio from second `start` to `end`, float32 [channels, samples], which is silent but at the events."""
-    time = np.arange(round(start * RATE), round(end * RATE)) / RATE
+    time = np.arange(round(start * rate), round(end * rate)) / rate
     is_beep = np.any([(event <= time) & (time < event + EVENT) for event in events], axis=0)
     wave = np.where(is_beep, np.sin(2 * np.pi * 1000 * time), 0) * 0.5
     return np.repeat(wave[None], channels, axis=0).astype(np.float32)
@@ -42,6 +41,7 @@ def write_video(
     times: Sequence[float],
     *,
     codec: str = "aac",
+    rate: int = 48_000,
     layouts: Sequence[str] = ("mono",),
     spans: Sequence[tuple[float, float]] = ((0, 2),),
     offset: float = 0,
@@ -54,6 +54,7 @@ def write_video(
         events: Times of the flashes and beeps in seconds.
         times: Times of the frames in seconds.
         codec: Audio codec.
+        rate: Audio samples per second.
         layouts: Channel layout of each audio track; empty for no audio.
         spans: Start and end of each piece of audio in seconds.
         offset: Seconds added to all timestamps.
@@ -63,7 +64,7 @@ def write_video(
         video = file.add_stream("libx264", rate=25, options={"preset": "ultrafast"})
         video.width, video.height, video.pix_fmt = *SIZE, "yuv420p"
         video.codec_context.time_base = Fraction(1, 1000)
-        tracks = [file.add_stream(codec, rate=RATE, layout=layout, format=SAMPLE_FORMATS[codec]) for layout in layouts]
+        tracks = [file.add_stream(codec, rate=rate, layout=layout, format=SAMPLE_FORMATS[codec]) for layout in layouts]
         for track_index, track in enumerate(tracks):
             track.disposition = int(track_index == default)
         for time in times:
@@ -76,23 +77,23 @@ def write_video(
         for track_index, track in enumerate(tracks):
             channels = len(track.layout.channels)
             for start, end in spans:
-                wave = beeps(events, start, end, channels) * (track_index == default)
+                wave = beeps(events, start, end, channels, rate) * (track_index == default)
                 for position in range(0, wave.shape[1], 960):
                     block = wave[:, position : position + 960]
-                    frame = audio_frame(block, SAMPLE_FORMATS[codec], track.layout.name)
-                    frame.pts = round((start + offset) * RATE) + position
-                    frame.time_base = Fraction(1, RATE)
+                    frame = audio_frame(block, SAMPLE_FORMATS[codec], track.layout.name, rate)
+                    frame.pts = round((start + offset) * rate) + position
+                    frame.time_base = Fraction(1, rate)
                     file.mux(track.encode(frame))
             file.mux(track.encode(None))
     return path
 
 
-def audio_frame(block: NDArray[np.float32], sample_format: str, layout: str) -> av.AudioFrame:
+def audio_frame(block: NDArray[np.float32], sample_format: str, layout: str, rate: int) -> av.AudioFrame:
     samples = np.ascontiguousarray(block if sample_format.endswith("p") else block.T.reshape(1, -1))
     if sample_format == "s16":
         samples = (samples * 32767).astype(np.int16)
     frame = av.AudioFrame.from_ndarray(samples, sample_format, layout)
-    frame.sample_rate = RATE
+    frame.sample_rate = rate
     return frame
 
 
@@ -252,11 +253,8 @@ def test_channels_may_have_another_order(tmp_path: Path, suffix: str) -> None:
 
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 @pytest.mark.parametrize(("codec", "rate"), [("libmp3lame", 8000), ("pcm_s16le", 11111), ("flac", 192_000)])
-def test_audio_of_any_sample_rate_is_in_sync(
-    tmp_path: Path, suffix: str, codec: str, rate: int, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("test_audio.RATE", rate)
-    path = write(write_video(tmp_path / "clip.mkv", [0.4, 1.2], frame_times(0.2), codec=codec), suffix)
+def test_audio_of_any_sample_rate_is_in_sync(tmp_path: Path, suffix: str, codec: str, rate: int) -> None:
+    path = write(write_video(tmp_path / "clip.mkv", [0.4, 1.2], frame_times(0.2), codec=codec, rate=rate), suffix)
     assert_in_sync(path, [0.4, 1.2], tolerance=0.005)
 
 

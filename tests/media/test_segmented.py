@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 import pytest
+from stand_ins.packages import uninstall
 
 from isomer.errors import MissingPackageError
 from isomer.media import SegmentedFrame
@@ -46,7 +47,7 @@ def test_an_empty_mask_gives_no_detection() -> None:
     assert len(detections) == 0
 
 
-def test_missing_supervision_is_reported_with_the_install_command(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.media.segmented_frame.find_spec", lambda name: None)
+def test_missing_supervision_is_reported_with_the_install_command() -> None:
+    uninstall("supervision")
     with pytest.raises(MissingPackageError, match="needs supervision; run: pip install supervision"):
         segmented_frame(labels=True).to_supervision()

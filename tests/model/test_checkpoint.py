@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import errno
 import json
 import os
 import pickle
@@ -23,6 +22,7 @@ from hypothesis import strategies as st
 from published_efficientnet import SCALES, random_state
 from safetensors import safe_open
 from safetensors.torch import save_file
+from stand_ins.disks import fill_disk
 from torch import Tensor
 
 from isomer.errors import InputError
@@ -221,13 +221,9 @@ def test_unwritable_output_leaves_no_files(model: Isomer, tmp_path: Path) -> Non
     assert [p.name for p in tmp_path.iterdir()] == ["file"]
 
 
-def test_full_disk_gives_an_error_and_leaves_no_files(
-    model: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def raise_disk_full(path: Path, data: bytes) -> int:
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), path)
+def test_full_disk_gives_an_error_and_leaves_no_files(model: Isomer, tmp_path: Path) -> None:
 
-    monkeypatch.setattr(Path, "write_bytes", raise_disk_full)
+    fill_disk("checkpoints")
     with pytest.raises(InputError, match=r"cannot be written .*No space left.*; make room"):
         save_model(model, tmp_path / "model.safetensors")
     assert list(tmp_path.iterdir()) == []

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import json
-import socket
 from pathlib import Path
 
 import numpy as np
 import pytest
 import torch
+from stand_ins.web import forbid_connections, record_hub_uploads
 
 import isomer
 from isomer.errors import InputError
@@ -20,11 +20,9 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 @pytest.fixture(autouse=True)
-def offline(monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(*_: object) -> None:
-        raise AssertionError("connects to somewhere")
+def offline() -> None:
 
-    monkeypatch.setattr(socket.socket, "connect", refuse)
+    forbid_connections()
 
 
 @pytest.fixture(scope="module")
@@ -65,21 +63,11 @@ class TestHuggingFace:
         shared.save_pretrained(tmp_path / "again")
         assert (tmp_path / "again" / "model.safetensors").read_bytes() == (tmp_path / "model.safetensors").read_bytes()
 
-    def test_push_uploads_the_saved_files(
-        self, network: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        from huggingface_hub import HfApi
+    def test_push_uploads_the_saved_files(self, network: Isomer, tmp_path: Path) -> None:
 
         from isomer.model.hub import HubIsomer
 
-        pushed = {}
-
-        def upload(self: HfApi, *, repo_id: str, folder_path: Path, **_: object) -> str:
-            pushed[repo_id] = {file.name: file.read_bytes() for file in Path(folder_path).iterdir()}
-            return "url"
-
-        monkeypatch.setattr(HfApi, "create_repo", lambda self, repo_id, **_: type("Repo", (), {"repo_id": repo_id}))
-        monkeypatch.setattr(HfApi, "upload_folder", upload)
+        pushed = record_hub_uploads()
         HubIsomer.from_network(network).push_to_hub("someone/isomer")
 
         save_model(network, tmp_path / "model.safetensors")

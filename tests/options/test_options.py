@@ -9,11 +9,12 @@ import inspect
 import pickle
 import re
 from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
 import pytest
+from stand_ins.shortcuts import start_commands_quickly
+from stand_ins.work import forbid_work
 
 import isomer
 from isomer import Segmenter, segment_video
@@ -221,11 +222,8 @@ def test_all_commands_refuse_invalid_values_before_any_work(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    def fail_on_work(*_: object, **__: object) -> None:
-        raise AssertionError("the work began")
 
-    for work in ("serve.server.serve", "pipeline.Segmenter", "batch.segment_batch", "cli.measuring.benchmark"):
-        monkeypatch.setattr(f"isomer.{work}", fail_on_work)
+    forbid_work("serving", "loading networks", "running a batch", "benchmarking")
     monkeypatch.chdir(tmp_path)
     for command in commands_with_option(name):
         assert main([command, *COMMANDS[command][0], option_flag(name), text]) == 2
@@ -293,15 +291,15 @@ def test_preset_values_are_valid_and_in_the_help() -> None:
                 assert str(expected) in default[1]
 
 
-def test_segmenter_uses_the_preset(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_segmenter_uses_the_preset() -> None:
     """The preset sets the size of the network's input and the number of views."""
-    monkeypatch.setitem(QUALITY_PRESETS, "fast", replace(QUALITY_PRESETS["fast"], size=64))
-    frames = np.zeros((2, 128, 128, 3), np.uint8)
+    size = QUALITY_PRESETS["fast"].size
+    frames = np.zeros((2, size, size, 3), np.uint8)
     shapes = [
         next(Segmenter(quality=quality, **options).network_inputs(frames)).images.shape
         for quality, options in (("fast", {}), ("fast", {"size": 128}), ("best", {"size": 128, "views": 1}))
     ]
-    assert shapes == [(1, 64, 64, 3), (1, 128, 128, 3), (1, 128, 128, 3)]
+    assert shapes == [(1, size, size, 3), (1, 128, 128, 3), (1, 128, 128, 3)]
 
 
 def test_numpy_numbers_are_accepted() -> None:
@@ -339,12 +337,9 @@ def test_every_numeric_option_has_bounds_and_is_refused_before_any_work(
     """No input exists, so a command that begins its work names that instead of the option."""
     if command in ("export", "prune"):
         pytest.importorskip("torch", reason="needs PyTorch")
-    for work in ("serve.server.serve", "datasets.synthetic.clip.write_clip", "cli.measuring.pipeline.benchmark"):
-        monkeypatch.setattr(f"isomer.{work}", lambda *_, **__: pytest.fail("the work began"))
+    forbid_work("serving", "writing a synthetic clip", "benchmarking")
     monkeypatch.chdir(tmp_path)
-    parser = build_parser(command)
-    monkeypatch.setattr("isomer.cli.main.build_parser", lambda _: parser)
-    monkeypatch.setattr("isomer.cli.main._warn_of_opencv", lambda: None)
+    start_commands_quickly()
     required = OTHER_COMMANDS[command] if command in OTHER_COMMANDS else COMMANDS[command][0]
     accepted = []
     for flag in find_numeric_flags(command):

@@ -11,6 +11,9 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, HEIGHT, RED, WIDTH, ColorBackend, MovingBox, SlowToSee, render_boxes
+from stand_ins import temporarily
+from stand_ins.limits import set_limits
+from stand_ins.work import forbid_work
 
 from isomer import Segmenter, open_frames, segment_video
 from isomer.batch.inputs import Video
@@ -156,9 +159,8 @@ def test_stored_bars_do_not_cut_off_what_is_hidden():
         assert all(frame.mask().all() for frame in read_results(frames, results, options))
 
 
-def test_large_frames_wait_on_disk_with_their_bars(monkeypatch):
-    monkeypatch.setattr("isomer.pipeline.loop.LARGE_FRAME", 1000)
-    monkeypatch.setattr("isomer.pipeline.frames.parking._MIN_SIDE", 64)
+def test_large_frames_wait_on_disk_with_their_bars():
+    set_limits(large_frame_pixels=1000, parked_frame_side=64)
     images, truths = draw([LETTERBOX] * 3)
     frames = list(Segmenter(**FAST, size=64)(images))
     assert all(np.array_equal(frame.image, image) for frame, image in zip(frames, images, strict=True))
@@ -192,8 +194,8 @@ def test_stored_maps_keep_their_bars_and_serve_any_box(color_network, tmp_path, 
     images, _ = draw([LETTERBOX] * 3)
     clip, outputs = write(tmp_path / "clip", images), {"formats": ["composites"], "background": "blue", "reuse": True}
     segment_video(clip, tmp_path / "first", **outputs)
-    with monkeypatch.context() as patch:
-        patch.setattr("isomer.pipeline.stream.VideoLoop", None)
+    with temporarily():
+        forbid_work("segmenting")
         segment_video(clip, tmp_path / "second", untouched=["0,24,50,50"], **outputs)
     expected = read(tmp_path / "first")
     expected[:, 24:74, :50] = np.array(images)[:, 24:74, :50, ::-1]

@@ -8,6 +8,7 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from stand_ins.packages import pretend_another_version
 
 from isomer.cli.main import main
 from isomer.datasets.layouts import find_frame_folders
@@ -92,11 +93,11 @@ def test_changed_frames_get_new_maps(tmp_path: Path) -> None:
     assert (cv2.imread(str(tmp_path / "maps/dog/00001.png")) == 7).all()
 
 
-def test_a_folder_never_has_maps_of_two_versions(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_folder_never_has_maps_of_two_versions(tmp_path: Path) -> None:
     for name in ("camel", "dog"):
         write_frames(tmp_path / "data" / name)
     list(list_skipped(tmp_path))
-    monkeypatch.setattr("isomer.pipeline.dataset.fingerprint_program", lambda: "another")
+    pretend_another_version()
     with pytest.raises(InputError, match=r"maps of another version of Isomer, .* \(dog\)"):
         list(list_skipped(tmp_path, "camel"))
     assert len(list(tmp_path.glob("maps/*/*.png"))) == 6

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.networks import lose_detector, use_detector, use_main_network
 
 from isomer import segment_video
 from isomer.cli.main import main
@@ -22,7 +23,7 @@ from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import add_patch, begin_step, commit_steps
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.results.patch import Patch
-from isomer.runtime.networks.detector import Detection, Detector, load_detector
+from isomer.runtime.networks.detector import Detection
 from isomer.serve.options import Limits
 from isomer.serve.workers import frame_tasks, tasks
 from isomer.serve.workers.result_tasks import ResultRequest, write_result
@@ -45,19 +46,16 @@ class BlindToYellow(ColorBackend):
         return lambda: maps
 
 
-def detect(_, image):
+def detect(image):
     masks = (cv2.inRange(image, np.subtract(color, 44.0), np.add(color, 44.0)) > 0 for color in (RED, BLUE, YELLOW))
     return [Detection(box_around(mask), {"person": 0.99}) for mask in masks if mask.any()]
 
 
 @pytest.fixture(autouse=True)
 def networks(color_network, monkeypatch, tmp_path):
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: BlindToYellow())
-    monkeypatch.setattr(Detector, "__init__", lambda *_: None)
-    monkeypatch.setattr(Detector, "__call__", detect)
+    use_main_network(BlindToYellow())
+    use_detector(detect)
     monkeypatch.chdir(tmp_path)
-    yield
-    load_detector.cache_clear()
 
 
 def film(boxes=BOXES, folder="clip"):
@@ -149,14 +147,11 @@ def test_a_project_says_that_only_its_main_object_is_hidden(caplog):
     assert "to hide everybody, add --keep all" in caplog.text
 
 
-def test_a_project_without_the_detector_gives_nothing(monkeypatch):
-    def fail(*_):
-        raise InputError("cannot be downloaded")
+def test_a_project_without_the_detector_gives_nothing():
 
     film()
     assert run("objects clip -o clip.isomer.json") == 0
-    load_detector.cache_clear()
-    monkeypatch.setattr(Detector, "__init__", fail)
+    lose_detector()
     with pytest.raises(InputError, match="needs the detector: cannot be downloaded"):
         segment_video("clip.isomer.json", "out.mp4", keep=["all"], invert=True, background="blur")
     assert not Path("out.mp4").exists()

@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 from PIL import Image
 from published_data import HEIGHT, WIDTH, write_published_checkpoint, write_published_sequence
+from stand_ins.limits import set_limits
 
 from isomer.cli.main import main
 
@@ -25,9 +26,9 @@ def dataset(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def quick(monkeypatch: pytest.MonkeyPatch) -> None:
+def quick() -> None:
     """Let the network run on few pixels, for the tests of what surrounds it."""
-    monkeypatch.setattr("isomer.pipeline.published.SIZE", 64)
+    set_limits(published_input_side=64)
 
 
 @pytest.fixture(scope="module")

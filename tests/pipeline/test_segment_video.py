@@ -10,12 +10,13 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 from palettes import read_palette
+from stand_ins.disks import fill_disk_at_frame
 
 from isomer import Segmenter, segment_video
 from isomer.datasets.synthetic.clip import SceneSource, write_clip
 from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError
-from isomer.media import OutputWriter, SegmentedFrame, open_frames
+from isomer.media import open_frames
 from isomer.media.images.files import read_gray, read_image, write_image
 
 
@@ -152,18 +153,10 @@ def test_video_with_one_frame_is_refused(scene: Scene, weights: Path, tmp_path: 
     assert [path.name for path in tmp_path.iterdir()] == ["one.mp4"]
 
 
-def test_a_failure_midway_leaves_neither_files_nor_threads(
-    clip: Path, weights: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    write = OutputWriter.write
+def test_a_failure_midway_leaves_neither_files_nor_threads(clip: Path, weights: Path) -> None:
 
-    def write_or_fail(self: OutputWriter, result: SegmentedFrame) -> None:
-        if result.index == 3:
-            raise OSError("disk full")
-        write(self, result)
-
-    monkeypatch.setattr(OutputWriter, "write", write_or_fail)
-    with pytest.raises(OSError, match="disk full") as caught:
+    fill_disk_at_frame(3)
+    with pytest.raises(OSError, match="No space left") as caught:
         segment(clip, weights, formats=["overlay", "masks"])
     assert caught.value.__traceback__ is not None  # which holds the frames of the functions, and these the stages
     assert not any(thread.name == "isomer-prefetch" for thread in threading.enumerate())

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from stand_ins.limits import set_limits
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 onnxruntime = pytest.importorskip("onnxruntime")
@@ -17,8 +18,8 @@ from isomer.recipes.dinov2 import export_dinov2  # noqa: E402
     tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
 )
 @pytest.mark.slow
-def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.model.encoders.dinov2.BLOCKS", 2)  # all are alike
+def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path) -> None:
+    set_limits(dinov2_blocks=2)  # all are alike
     torch.manual_seed(0)
     network, file = DINOv2Small().eval(), tmp_path / "dinov2.onnx"
     export_dinov2(network, file, [])

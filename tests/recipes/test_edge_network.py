@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 import torch
 from safetensors.torch import load_file
+from stand_ins.limits import set_limits
 
 from isomer.media.images.files import write_image
 from isomer.recipes.edges.hair import add_hair
@@ -78,9 +79,8 @@ def test_the_tracker_maps_a_scene_and_the_frame_before(scene, seed):
 
 
 @pytest.mark.slow
-def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, monkeypatch, capsys):
-    monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 4)
-    monkeypatch.setattr("isomer.recipes.edges.train._SAVE_EVERY", 30)
+def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, capsys):
+    set_limits(first_edge_scenes=4, edge_steps_between_saves=30)
     image, mask = scene.render(0)
     pool = ScenePool(SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_stream), tmp_path / "scenes")
     torch.manual_seed(0)
@@ -102,8 +102,8 @@ def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp
 
 
 @pytest.mark.heavy
-def test_another_seed_gives_other_scenes(scene, tmp_path, monkeypatch):
-    monkeypatch.setattr("isomer.recipes.edges.train._FIRST_SCENES", 1)
+def test_another_seed_gives_other_scenes(scene, tmp_path):
+    set_limits(first_edge_scenes=1)
     image, mask = scene.render(0)
     maker = SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_stream)
     for name, seed in (("first", 0), ("same", 0), ("other", 1)):

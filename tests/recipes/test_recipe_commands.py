@@ -2,6 +2,7 @@
 
 import runpy
 import sys
+from importlib.util import find_spec
 
 import numpy as np
 import pytest
@@ -10,9 +11,8 @@ import pytest
 def run_refused(name, words, monkeypatch, capsys):
     """Run a recipe that has to end with exit code 2, and return its one line."""
     monkeypatch.setattr(sys, "argv", [name, *words.split()])
-    monkeypatch.delitem(sys.modules, name, raising=False)
     with pytest.raises(SystemExit) as ended:
-        runpy.run_module(name, run_name="__main__")
+        runpy.run_path(find_spec(name).origin, run_name="__main__")
     (line,) = capsys.readouterr().err.splitlines()
     assert ended.value.code == 2
     return line

@@ -1,11 +1,12 @@
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Any
 
 import pytest
+from stand_ins import temporarily
+from stand_ins.shortcuts import convert_networks_once, load_networks_each_time
 
 
 @pytest.fixture(autouse=True)
@@ -17,34 +18,15 @@ def cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPa
 
 
 @pytest.fixture(autouse=True)
-def load_each_time(load_once: dict[str, object], monkeypatch: pytest.MonkeyPatch) -> None:
+def load_each_time() -> None:
     """Load networks as the product does, because these tests are about that."""
-    for name, original in load_once.items():
-        monkeypatch.setattr(name, original)
+    if find_spec("openvino"):
+        load_networks_each_time()
 
 
 @pytest.fixture(scope="session", autouse=True)
 def convert_once() -> Iterator[None]:
-    """Convert each network once to ONNX, which takes half a minute, and once to OpenVINO."""
-    if find_spec("torch") is None:
-        yield
-        return
-    from isomer.runtime.exporting import conversion, export
-
-    def remember(convert: Callable[[conversion.Graph], Any]) -> Callable[[conversion.Graph], Any]:
-        converted: dict[object, Any] = {}
-
-        def convert_new(graph: conversion.Graph) -> Any:
-            key = graph.output, *(hash(value.numpy().tobytes()) for value in graph.module.state_dict().values())
-            if key not in converted:
-                converted[key] = convert(graph)
-            return converted[key]
-
-        return convert_new
-
-    to_onnx, to_openvino = remember(conversion.to_onnx), remember(conversion.to_openvino)
-    with pytest.MonkeyPatch.context() as patch:
-        for module in (conversion, export):
-            patch.setattr(module, "to_onnx", to_onnx)
-            patch.setattr(module, "to_openvino", lambda graph: to_openvino(graph).clone())
+    with temporarily():
+        if find_spec("torch"):
+            convert_networks_once()
         yield

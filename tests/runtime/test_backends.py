@@ -7,12 +7,13 @@ import subprocess
 import sys
 import weakref
 from collections.abc import Callable
-from importlib.util import find_spec
 from pathlib import Path
 
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from stand_ins.packages import uninstall
+from stand_ins.work import forbid_work
 
 from isomer.datasets.synthetic.scene import Scene
 from isomer.errors import InputError
@@ -99,16 +100,10 @@ def test_deleting_a_backend_frees_its_network(backend_name: str, inputs: tuple[I
 
 
 @with_conversion
-def test_conversion_is_cached(
-    backend_name: str,
-    weights: Path,
-    cache: Path,
-    inputs: tuple[Image, Image],
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_conversion_is_cached(backend_name: str, weights: Path, cache: Path, inputs: tuple[Image, Image]) -> None:
     first = create_backend(weights, backend_name)(*inputs)
     cache_entries = sorted(cache.iterdir())
-    monkeypatch.setattr("isomer.runtime.exporting.conversion.create_graph", None)  # a second conversion would fail
+    forbid_work("converting a network")
     np.testing.assert_array_equal(create_backend(weights, backend_name)(*inputs), first)
     assert sorted(cache.iterdir()) == cache_entries
 
@@ -143,12 +138,9 @@ def test_automatic_backend_is_logged_and_can_be_overridden(
     assert isinstance(create_backend(network, device="cpu"), TorchBackend)
 
 
-def test_error_names_the_extra_of_a_missing_package(weights: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def find_other_spec(name: str) -> object:
-        return None if name in ("openvino", "onnxruntime") else find_spec(name)
+def test_error_names_the_extra_of_a_missing_package(weights: Path) -> None:
 
-    monkeypatch.setattr("isomer.errors.find_spec", find_other_spec)
-    monkeypatch.setattr("isomer.runtime.create.find_spec", find_other_spec)
+    uninstall("openvino", "onnxruntime")
     with pytest.raises(InputError, match=r'pip install ".+\[openvino\]"'):
         create_backend(weights, "openvino")
     assert isinstance(create_backend(weights, device="cpu"), TorchBackend)

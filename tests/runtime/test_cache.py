@@ -9,6 +9,8 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from stand_ins.limits import set_limits
+from stand_ins.machines import remove_home
 
 from isomer.runtime import create_backend
 from isomer.runtime.cache import get_network_folder, load_or_create
@@ -136,8 +138,6 @@ def test_entry_of_a_faster_process_stays(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(os.name == "nt", reason="a home is another thing on Windows")
 def test_no_cache_folder_without_a_writable_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def raise_no_home() -> Path:
-        raise RuntimeError("Could not determine home directory.")
 
     (tmp_path / "isomer").write_text("a file where the folder should be")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
@@ -145,7 +145,7 @@ def test_no_cache_folder_without_a_writable_home(tmp_path: Path, monkeypatch: py
     assert get_network_folder(tmp_path / "isomer", ("numpy",)) is None
     monkeypatch.delenv("XDG_CACHE_HOME")
     monkeypatch.delenv("LOCALAPPDATA", raising=False)
-    monkeypatch.setattr(Path, "home", raise_no_home)
+    remove_home()
     assert cache_folder() is None
 
 
@@ -179,13 +179,13 @@ def test_entry_depends_on_the_external_data_of_a_graph(tmp_path: Path, location:
     assert folders[0] == folders[2] != folders[1]
 
 
-def test_the_entries_that_were_used_longest_ago_go_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_entries_that_were_used_longest_ago_go_first(tmp_path: Path) -> None:
     def use(name: str, size: int = 1000) -> str:
         was_there = (tmp_path / name).exists()
         load_or_create(tmp_path / name, str, str, lambda _, new: (new / "net").write_bytes(bytes(size)))
         return "read" if was_there else "made"
 
-    monkeypatch.setattr("isomer.runtime.cache.MAX_BYTES", 3500)
+    set_limits(compiled_networks_bytes=3500)
     killed, unfinished, kept = "." + 32 * "a", "." + 32 * "b", ["facebook--detr-1d5f", "tested-0"]
     for second, name in enumerate([*kept, "openvino-a", "openvino-b-1", "coreml-c"]):
         use(name)

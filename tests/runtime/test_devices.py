@@ -8,12 +8,22 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Lock
-from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
+from stand_ins.devices import (
+    break_cuda,
+    compile_for_processor,
+    pretend_amx,
+    pretend_devices,
+    pretend_gpu_driver,
+    pretend_onnx_providers,
+    pretend_unusable_mac_gpu,
+    run_device_on_processor,
+)
+from stand_ins.networks import record_tracker_runtimes, use_graph
 
 from isomer.batch import BatchOptions
 from isomer.batch.worker import BatchWorker
@@ -35,9 +45,8 @@ IMAGES = np.random.default_rng(0).integers(0, 256, (1, 64, 64, 3), np.uint8)
 
 
 @pytest.fixture
-def all_devices(monkeypatch: Patch) -> None:
-    monkeypatch.setattr(devices, "list_openvino_devices", lambda: ["gpu", "gpu:1", "npu"])
-    monkeypatch.setattr(devices, "list_onnx_devices", lambda: list(devices.ONNX_DEVICES))
+def all_devices() -> None:
+    pretend_devices(openvino=["gpu", "gpu:1", "npu"], onnx=devices.ONNX_DEVICES)
 
 
 @pytest.mark.parametrize(
@@ -61,11 +70,8 @@ def test_a_device_selects_its_backend(all_devices: None, backend: str, device: s
 
 
 @pytest.mark.parametrize(("has_driver", "expected"), [(True, "cuda"), (False, "cpu")])
-def test_auto_takes_cuda_or_the_processor(
-    all_devices: None, monkeypatch: Patch, has_driver: bool, expected: str
-) -> None:
-    monkeypatch.setattr("sys.platform", "linux")
-    monkeypatch.setattr(devices, "has_gpu_driver", lambda: has_driver)
+def test_auto_takes_cuda_or_the_processor(all_devices: None, has_driver: bool, expected: str) -> None:
+    pretend_gpu_driver(has_driver)
     assert Runtime().on_device() == Runtime("onnx" if has_driver else "openvino", expected)
 
 
@@ -75,97 +81,68 @@ def test_a_missing_device_is_refused() -> None:
 
 
 @pytest.mark.heavy
-def test_the_device_reaches_main_network_detail_and_flow(all_devices: None, monkeypatch: Patch) -> None:
+def test_the_device_reaches_main_network_detail_and_flow(all_devices: None) -> None:
     """The stand-in for CUDA is the processor."""
     pytest.importorskip("onnxruntime")
-    from isomer.runtime.backends import onnx, onnx_core
 
-    open_session, on_device = onnx_core.open_session, []
+    runs = run_device_on_processor("cuda:1")
 
-    def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None, **_: bool) -> Any:
-        if device == "cuda:1":
-            on_device.append(getattr(file, "stem", "dinov2"))  # which comes as bytes, without its rounding
-        return open_session(file)
-
-    for module in (onnx, onnx_core):
-        monkeypatch.setattr(module, "open_session", open_on_processor)
     segmenter = Segmenter(size=160, tracking=0, detail=64, flow="raft", backend="onnx", device="cuda:1", ahead=0)
     segmenter.warm_up(64, 64)
     assert len(list(segmenter([IMAGES[0], np.roll(IMAGES[0], 2, 0)]))) == 2
-    assert sorted(on_device) == ["dinov2", "edges", "free_detail", "isomer_dinov2_fusion", "raft_small"]
+    # DINOv2 has no name: it comes as bytes, without its rounding.
+    assert {name for name, _ in runs} == {"", "edges", "free_detail", "isomer_dinov2_fusion", "raft_small"}
 
 
-def test_the_device_reaches_the_tracker(all_devices: None, monkeypatch: Patch, color_network: None) -> None:
-    runtimes: list[Runtime] = []
-    monkeypatch.setattr("isomer.pipeline.stream_networks.load_sam2", runtimes.append)
+def test_the_device_reaches_the_tracker(all_devices: None, color_network: None) -> None:
+    runtimes = record_tracker_runtimes()
     Segmenter(tracking=448, detail=0, backend="onnx", device="cuda:1")
     assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cuda:1")]
 
 
 @pytest.mark.slow
-def test_all_parts_of_sam2_run_on_the_device(
-    all_devices: None, monkeypatch: Patch, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_all_parts_of_sam2_run_on_the_device(all_devices: None, caplog: pytest.LogCaptureFixture) -> None:
     """The stand-in for CUDA is the processor, which gets the graphs that a device gets."""
     pytest.importorskip("onnxruntime")
-    from isomer.runtime.backends import onnx_core
 
-    open_session, on_device = onnx_core.open_session, []
+    runs = run_device_on_processor("cuda:1")
 
-    def open_on_processor(file: Path, device: str = "cpu", threads: int | None = None, **options: bool) -> Any:
-        session = open_session(file, "cpu", threads, **options)
-
-        def run(names: None, inputs: dict[str, Any]) -> Any:
-            on_device.append(frozenset(inputs))
-            return session.run(names, inputs)
-
-        return SimpleNamespace(run=run) if device == "cuda:1" else session
-
-    monkeypatch.setattr(onnx_core, "open_session", open_on_processor)
-    monkeypatch.setattr("isomer.runtime.networks.sam2.load_network", load_network)  # not those that other tests share
     sam = Sam2(Runtime("onnx", "cuda:1"))
     (first, labels), *_, (last, truth) = render_boxes(BOXES, 20)
     memory = sam.memorize(sam.encode(first.image, SMALL_SIDE), (labels == 1) - np.float32(0.5))
     proposals = sam.decode(sam.attend(sam.encode(last.image, SMALL_SIDE), [memory]))
     logits = max(proposals, key=lambda proposal: proposal.quality).logits
     assert iou(resize_map(logits, *truth.shape) > 0, truth == 1) > 0.85
-    assert len(set(on_device)) == 4  # each part has other inputs
+    assert len({inputs for _, inputs in runs}) == 4  # each part has other inputs
     assert caplog.messages == []  # the processor has not taken over
 
 
-def test_the_backend_and_the_device_of_a_batch_reach_the_flow(monkeypatch: Patch, color_network: None) -> None:
-    runtimes = []
-    monkeypatch.setattr("isomer.flow.raft.load_network", lambda _, runtime, **__: runtimes.append(runtime))
+def test_the_backend_and_the_device_of_a_batch_reach_the_flow(color_network: None) -> None:
+    runtimes = use_graph("raft_small", lambda inputs: [])
     BatchWorker(BatchOptions(flow="raft", backend="onnx", device="cpu", tracking=0, detail=0, edges="map")).load()
     assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cpu")]
 
 
 @pytest.mark.parametrize(("precision", "expected"), [("float", "f32"), ("int8", "bf16")])
-def test_full_precision_is_float32_with_amx_too(
-    precision: str, expected: str, weights: Path, tmp_path: Path, monkeypatch: Patch
-) -> None:
-    (tmp_path / "cpuinfo").write_text("flags: avx512f amx_bf16")
-    monkeypatch.setattr("isomer.runtime.backends.openvino._CPU_FLAGS", tmp_path / "cpuinfo")
-    monkeypatch.setattr(
-        "isomer.runtime.backends.openvino.compile_model", lambda read, shape, device, settings, folder: settings
-    )
+def test_full_precision_is_float32_with_amx_too(precision: str, expected: str, weights: Path, tmp_path: Path) -> None:
+    pretend_amx(tmp_path)
     backend = create_backend(weights, "openvino", "cpu", precision=precision)
     assert backend.compile(IMAGES.shape)["INFERENCE_PRECISION_HINT"] == expected
 
 
-def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None:
+def test_onnx_runtime_gets_what_cuda_and_coreml_need() -> None:
     pytest.importorskip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
     calls = []
 
-    def create_session(network: bytes, options: object, providers: list[Any], **_: object) -> SimpleNamespace:
-        calls.extend(settings for _, settings in providers[:-1])
-        return SimpleNamespace(get_providers=lambda: [providers[0][0]], get_inputs=list, run=lambda *_: [])
+    def note(step: str, provider: str, settings: dict[str, str]) -> None:
+        if step == "preload":
+            calls.append(step)
+        elif step == "create" and provider != "CPUExecutionProvider":
+            calls.append(settings)
 
-    monkeypatch.setattr(onnx_core.ort, "InferenceSession", create_session)
-    monkeypatch.setattr(onnx_core.ort, "preload_dlls", lambda: calls.append("preload"), raising=False)
-    onnx_core._preload_cuda.cache_clear()
+    pretend_onnx_providers(note)
     for device in ("coreml", "cuda:1", "cuda"):
         onnx_core.open_session(b"", device).run(None, {})
     assert Path(calls[0].pop("ModelCacheDirectory")).is_dir()
@@ -174,9 +151,9 @@ def test_onnx_runtime_gets_what_cuda_and_coreml_need(monkeypatch: Patch) -> None
 
 
 def test_a_device_that_does_not_start_gives_the_result_of_the_processor(
-    all_devices: None, monkeypatch: Patch, caplog: pytest.LogCaptureFixture
+    all_devices: None, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(devices, "list_openvino_devices", lambda: ["gpu:7"])
+    pretend_devices(openvino=["gpu:7"])
     expected, actual = (load_network("edges", Runtime(device=device))(PROBES["edges"]()) for device in ("cpu", "gpu:7"))
     np.testing.assert_array_equal(actual, expected)
     (note,) = caplog.messages
@@ -193,25 +170,16 @@ def test_a_device_that_does_not_start_gives_the_result_of_the_processor(
     ],
 )
 def test_a_failure_of_cuda_is_named_and_leaves_standard_output_empty(
-    step: str, cause: str, monkeypatch: Patch, capsys: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture
+    step: str, cause: str, capsys: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture
 ) -> None:
     pytest.importorskip("onnxruntime", minversion="1.23")
     from isomer.runtime.backends import onnx_core
-
-    def fail(*_: object) -> None:
-        error = native.EPFail if step == "run" else RuntimeError
-        raise error(f"/onnxruntime_src/cuda_call.cc:129 {'onnxruntime::common::Status ' * 20}{cause} ; GPU=0 ; line=28")
 
     def load() -> Callable[..., Any]:
         return lambda _: session.run(None, {given.name: None for given in session.get_inputs()})
 
     session = onnx_core.open_session(BUNDLED_WEIGHTS / "edges.onnx", "cuda")
-    native = onnx_core.ort.capi.onnxruntime_pybind11_state
-    monkeypatch.setattr(onnx_core.ort, "preload_dlls", lambda: print(cause if step == "preload" else ""))
-    monkeypatch.setattr(onnx_core, "_preload_cuda", onnx_core._preload_cuda.__wrapped__)
-    if step != "preload":
-        monkeypatch.setattr(onnx_core.ort.InferenceSession, "get_providers", lambda _: ["CUDAExecutionProvider"])
-        monkeypatch.setattr(native.InferenceSession, step, fail)
+    break_cuda(step, cause)
     assert run_on_device("edges", "cuda", load, lambda: lambda _: [])({}) == []
     assert caplog.messages == [f"cuda: fails with edges ({cause}); the processor runs it"]
     assert not capsys.readouterr().out
@@ -278,25 +246,19 @@ def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
 
 @pytest.mark.filterwarnings("ignore:Duplicate provider")
 @pytest.mark.parametrize("device", ["directml", "cuda"])
-def test_threads_take_turns_where_a_library_needs_it(device: str, monkeypatch: Patch) -> None:
+def test_threads_take_turns_where_a_library_needs_it(device: str) -> None:
     pytest.importorskip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
     is_busy, collisions, output = Lock(), [], sys.stdout
 
-    def work(*_: object) -> None:
-        collisions.append(is_busy.locked())
-        with is_busy:
-            time.sleep(0.02)
+    def work(step: str, provider: str, _: object) -> None:
+        if step == "preload" or provider == "DmlExecutionProvider":
+            collisions.append(is_busy.locked())
+            with is_busy:
+                time.sleep(0.02)
 
-    def create_session(network: bytes, options: object, providers: list[Any], **_: object) -> SimpleNamespace:
-        run = work if providers[0][0] == "DmlExecutionProvider" else lambda *_: None
-        run()
-        return SimpleNamespace(get_providers=lambda: [providers[0][0]], get_inputs=list, run=run)
-
-    monkeypatch.setattr(onnx_core.ort, "InferenceSession", create_session)
-    monkeypatch.setattr(onnx_core.ort, "preload_dlls", work, raising=False)
-    onnx_core._preload_cuda.cache_clear()
+    pretend_onnx_providers(work)
     with ThreadPoolExecutor(4) as threads:
         list(threads.map(lambda _: onnx_core.open_session(b"", device).run(None, {}), range(4)))
     assert collisions == [False] * (8 if device == "directml" else 1)
@@ -323,12 +285,9 @@ def test_a_device_compiles_each_shape_once(device: str, monkeypatch: Patch, tmp_
     pytest.importorskip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
-    monkeypatch.setitem(onnx_core.PROVIDERS, device, "CPUExecutionProvider")
-    monkeypatch.setattr(onnx_core, "_preload_cuda", lambda: "")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     session = onnx_core.open_session(BUNDLED_WEIGHTS / "edges.onnx", device)
-    create, created = onnx_core._create_session, []
-    monkeypatch.setattr(onnx_core, "_create_session", lambda *values: created.append(create(*values)) or created[-1])
+    created = compile_for_processor(device)
     counts = [1, 2, 3, 4, 5, 6]
     for count in counts * 2:
         inputs = {name: np.zeros((count, 64, 64, channels), np.uint8) for name, channels in INPUT_CHANNELS.items()}
@@ -337,11 +296,11 @@ def test_a_device_compiles_each_shape_once(device: str, monkeypatch: Patch, tmp_
     assert len(list(tmp_path.glob("isomer/coreml-*"))) == (len(counts) if device == "coreml" else 0)
 
 
-def test_auto_passes_over_a_device_that_cannot_allocate(monkeypatch: Patch) -> None:
-    torch = pytest.importorskip("torch")
+def test_auto_passes_over_a_device_that_cannot_allocate() -> None:
+    pytest.importorskip("torch")
     from isomer.runtime.backends.pytorch import best_device
 
     if best_device() != "cpu":
         pytest.skip("a GPU works here")
-    monkeypatch.setattr(torch.backends.mps, "is_available", lambda: True)
+    pretend_unusable_mac_gpu()
     assert best_device() == "cpu"

@@ -4,11 +4,9 @@ import hashlib
 import os
 import re
 import shutil
-import socket
 import ssl
 import subprocess
 import threading
-import time
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -17,6 +15,17 @@ import pytest
 from huggingface_hub import close_session, constants
 from onnx import TensorProto, helper
 from safetensors.numpy import save
+from stand_ins.clocks import skip_pauses
+from stand_ins.web import (
+    allow_only_local_port,
+    go_offline,
+    publish_network,
+    set_hub_endpoint,
+    set_hub_offline,
+    use_certificate_store_of_python,
+    use_hub_home,
+    verify_certificates_like_python_313,
+)
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -25,7 +34,7 @@ from isomer.runtime.download import FOLDER_VARIABLE, fetch_weights
 from isomer.runtime.network import load_network
 from isomer.system.connections import create_tls_context
 from isomer.system.steps import get_job, watch_job
-from isomer.weights import NETWORKS, HubFile, NetworkSpec
+from isomer.weights import HubFile
 
 MATRIX = np.random.default_rng(0).random((3, 20_000), np.float32)
 CONTENT = save({"count": np.zeros(1, np.int64), "matrix": MATRIX})
@@ -37,7 +46,9 @@ class Hub(BaseHTTPRequestHandler):
 
     def do_GET(self):
         self.server.requests.append((self.path, self.headers))
-        if self.path == "/file":
+        if self.server.needs_login:
+            self.do_CONNECT()
+        elif self.path == "/file":
             self.send_file(self.server.answers.pop(0) if self.server.answers else FILE.size)
         elif self.server.content and self.path == f"/maker/tiny/resolve/{FILE.revision}/model.safetensors":
             facts = {"X-Repo-Commit": FILE.revision, "X-Linked-Etag": FILE.sha256, "X-Linked-Size": FILE.size}
@@ -71,49 +82,34 @@ class Hub(BaseHTTPRequestHandler):
         pass
 
 
-def set_endpoint(monkeypatch, url):
-    monkeypatch.setattr(constants, "ENDPOINT", url)
-    monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", url + "/{repo_id}/resolve/{revision}/{filename}")
-
-
 @pytest.fixture(autouse=True)
 def hub(cache, tmp_path, monkeypatch):
     with HTTPServer(("127.0.0.1", 0), Hub) as server:
-        server.content, server.has_ranges = CONTENT, True
+        server.content, server.has_ranges, server.needs_login = CONTENT, True, False
         server.answers, server.starts, server.requests, server.pauses = [], [], [], []
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         for name in (FOLDER_VARIABLE, *(name for name in os.environ if name.startswith("HF_"))):
             monkeypatch.delenv(name, raising=False)
         server.storage = f"http://localhost:{server.server_port}"
-        set_endpoint(monkeypatch, f"http://127.0.0.1:{server.server_port}")
+        set_hub_endpoint(f"http://127.0.0.1:{server.server_port}")
         monkeypatch.setenv("no_proxy", "127.0.0.1,localhost")
         monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-        # The client reads the environment when it is imported.
-        monkeypatch.setattr(constants, "HF_HUB_CACHE", str(tmp_path / "hub"))
-        monkeypatch.setattr(constants, "HF_TOKEN_PATH", str(tmp_path / "token"))
-        for name in ("HF_HUB_OFFLINE", "HF_HUB_DISABLE_TELEMETRY", "HF_HUB_DISABLE_IMPLICIT_TOKEN"):
-            monkeypatch.setattr(constants, name, False)
-        monkeypatch.setattr(time, "sleep", server.pauses.append)
-        resolve = socket.getaddrinfo
+        use_hub_home(tmp_path)
+        skip_pauses(server.pauses.append)
 
-        def resolve_server_only(host, port, *arguments, **options):
-            if host not in ("127.0.0.1", "localhost") or port != server.server_port:
-                pytest.fail(f"a request to {host}:{port}")
-            return resolve("127.0.0.1", port, *arguments, **options)
-
-        monkeypatch.setattr(socket, "getaddrinfo", resolve_server_only)
+        allow_only_local_port(server.server_port)
         yield server
         close_session()
         server.shutdown()
 
 
-def test_offline_mode_uses_the_cache_only(hub, monkeypatch):
-    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", True)
+def test_offline_mode_uses_the_cache_only(hub):
+    set_hub_offline(True)
     with pytest.raises(InputError, match=r"\(HF_HUB_OFFLINE is set\); unset it, or save "):
         fetch_weights(FILE)
-    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", False)
+    set_hub_offline(False)
     fetch_weights(FILE)
-    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", True)
+    set_hub_offline(True)
     assert (fetch_weights(FILE)[1], hub.starts) == (CONTENT, [0])
 
 
@@ -149,11 +145,9 @@ def test_a_busy_server_gets_its_time(hub):
     assert hub.pauses[0] >= 20
 
 
-def test_a_machine_that_is_offline_does_not_wait(hub, monkeypatch):
-    def fail(*_, **__):
-        raise socket.gaierror(-2, "Name or service not known")
+def test_a_machine_that_is_offline_does_not_wait(hub):
 
-    monkeypatch.setattr(socket, "getaddrinfo", fail)
+    go_offline()
     with pytest.raises(InputError, match=r"\(Name or service not known\); check the network"):
         fetch_weights(FILE)
     assert not hub.pauses
@@ -188,10 +182,10 @@ def test_the_token_goes_to_the_endpoint_only(hub, monkeypatch):
 
 
 @pytest.mark.parametrize(("token", "login"), [("sec\0ret", ""), ("secrät", ""), ("", "me:secret@")])
-def test_no_message_quotes_a_secret(hub, monkeypatch, token, login):
+def test_no_message_quotes_a_secret(hub, tmp_path, token, login):
     hub.content = b""
-    monkeypatch.setattr("huggingface_hub.utils._headers.get_token", lambda: token or None)
-    set_endpoint(monkeypatch, f"http://{login}127.0.0.1:{hub.server_port}")
+    (tmp_path / "token").write_text(token)
+    set_hub_endpoint(f"http://{login}127.0.0.1:{hub.server_port}")
     with pytest.raises(InputError, match="cannot be downloaded") as caught:
         fetch_weights(FILE)
     assert "sec" not in str(caught.value)
@@ -219,20 +213,15 @@ def test_the_download_of_an_earlier_version_is_used_unless_it_is_damaged(hub, tm
 def test_a_python_without_root_certificates_gets_some(tmp_path, monkeypatch):
     for name in ("SSL_CERT_FILE", "SSL_CERT_DIR"):
         monkeypatch.setenv(name, str(tmp_path / "missing"))
-    monkeypatch.setattr("truststore.SSLContext", ssl.SSLContext)  # which can count them
+    use_certificate_store_of_python()
     assert create_tls_context().cert_store_stats()["x509_ca"] > 50
 
 
 @pytest.mark.heavy
 @pytest.mark.skipif(not shutil.which("openssl"), reason="openssl makes the certificates")
 def test_the_authority_of_a_company_is_accepted_once_it_is_trusted_and_tls_is_kept(hub, tmp_path, monkeypatch):
-    def create_as_in_python_313(*arguments, **options):
-        context = create_default_context(*arguments, **options)
-        context.verify_flags |= ssl.VERIFY_X509_STRICT  # refuses this authority, which states no key usage
-        return context
 
-    create_default_context = ssl.create_default_context
-    monkeypatch.setattr(ssl, "create_default_context", create_as_in_python_313)
+    verify_certificates_like_python_313()
     names = "subjectAltName=IP:127.0.0.1,DNS:localhost"
     signed = f"-CA company.pem -CAkey company.key -addext basicConstraints=CA:FALSE -addext {names}"
     for name, words in {"company": "", "hub": signed}.items():
@@ -241,7 +230,7 @@ def test_the_authority_of_a_company_is_accepted_once_it_is_trusted_and_tls_is_ke
     context, accept = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), hub.socket.accept
     context.load_cert_chain(tmp_path / "hub.pem", tmp_path / "hub.key")
     hub.get_request = lambda: (context.wrap_socket(accept()[0], server_side=True), ("127.0.0.1", 0))
-    set_endpoint(monkeypatch, f"https://127.0.0.1:{hub.server_port}")
+    set_hub_endpoint(f"https://127.0.0.1:{hub.server_port}")
     with pytest.raises(InputError, match=r"cannot be verified: .+\); .*SSL_CERT_FILE"):
         fetch_weights(FILE)
     assert not hub.pauses
@@ -254,16 +243,16 @@ def test_the_authority_of_a_company_is_accepted_once_it_is_trusted_and_tls_is_ke
 
 @pytest.mark.parametrize("scheme", ["http", "https"])
 def test_a_proxy_that_needs_a_login_is_named_and_not_asked_again(hub, monkeypatch, scheme):
-    monkeypatch.setattr(Hub, "do_GET", Hub.do_CONNECT)
+    hub.needs_login = True
     monkeypatch.setenv(f"{scheme}_proxy", f"http://127.0.0.1:{hub.server_port}")
-    set_endpoint(monkeypatch, f"{scheme}://hub.test")
+    set_hub_endpoint(f"{scheme}://hub.test")
     with pytest.raises(InputError, match=r"407.*\); check the proxy"):
         fetch_weights(FILE)
     assert not hub.pauses
 
 
-def test_the_command_prints_the_path_or_one_line_on_what_to_fetch_and_where_to_put_it(hub, monkeypatch, capsys):
-    monkeypatch.setitem(NETWORKS, "detr", NetworkSpec("detr", "", "Apache-2.0", (), 0, hub=FILE))
+def test_the_command_prints_the_path_or_one_line_on_what_to_fetch_and_where_to_put_it(hub, capsys):
+    publish_network("detr", FILE)
     hub.content = b""
     assert main(["models", "download", "-q"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
@@ -286,14 +275,12 @@ def test_a_folder_of_the_user_is_checked_and_replaces_the_hub(hub, tmp_path, mon
 
 
 @pytest.mark.parametrize("backend", ["openvino", "onnx"])
-def test_a_graph_computes_with_the_downloaded_tensors(backend, tmp_path, monkeypatch):
+def test_a_graph_computes_with_the_downloaded_tensors(backend, tmp_path):
     x, y = (helper.make_tensor_value_info(name, TensorProto.FLOAT, [1, n]) for name, n in {"x": 3, "y": 20_000}.items())
     graph = helper.make_graph([helper.make_node("MatMul", ["x", "matrix"], ["y"])], "tiny", [x], [y])
     model = helper.make_model(graph, ir_version=8, opset_imports=[helper.make_opsetid("", 17)])
     (tmp_path / "tiny.onnx").write_bytes(model.SerializeToString())
-    monkeypatch.setitem(
-        NETWORKS, "tiny", NetworkSpec("tiny", "", "Apache-2.0", (str(tmp_path / "tiny.onnx"),), 0, hub=FILE)
-    )
+    publish_network("tiny", FILE, tmp_path / "tiny.onnx")
     values = np.float32([[1, 2, 3]])
     (output,) = load_network("tiny", Runtime(backend, "cpu"))({"x": values})
     np.testing.assert_allclose(output, values @ MATRIX, rtol=1e-5)

@@ -4,12 +4,13 @@ import re
 import subprocess
 import sys
 from fractions import Fraction
-from importlib.util import find_spec
 from pathlib import Path
 
 import numpy as np
 import pytest
 import torch
+from stand_ins.packages import break_openvino_export, uninstall
+from stand_ins.work import record_exports
 
 from isomer.cli import export as cli_export
 from isomer.cli.main import main
@@ -60,9 +61,8 @@ def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.Capt
 
 
 @pytest.mark.parametrize(("file", "name"), [("a.onnx", "onnx"), ("a.xml", "openvino"), ("a.pt2", "torch")])
-def test_command_exports_a_named_model_in_each_format(file: str, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    calls = []
-    monkeypatch.setattr(export, "export_network", lambda *arguments, **_: calls.append(arguments) or 0.0)
+def test_command_exports_a_named_model_in_each_format(file: str, name: str) -> None:
+    calls = record_exports()
     assert main(["export", "isomer_dinov2", "-o", file, *["--format", name] * (name != "onnx")]) == 0
     assert [(network.config.encoder, *rest) for network, *rest in calls] == [("dinov2", Path(file), name)]
 
@@ -85,15 +85,9 @@ def test_wrong_suffix_is_refused(network: Isomer, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("probability", [0.5, np.nan])
-def test_file_with_wrong_results_is_not_written(
-    probability: float, network: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_file_with_wrong_results_is_not_written(probability: float, network: Isomer, tmp_path: Path) -> None:
     pytest.importorskip("openvino")
-    wrong = FORMATS["openvino"]._replace(
-        write=lambda graph, path: path.write_text("graph"),
-        load=lambda path: lambda frames, flows: np.full(frames.shape[:3], probability, np.float32),
-    )
-    monkeypatch.setitem(export.FORMATS, "openvino", wrong)
+    break_openvino_export(probability)
     with pytest.raises(RuntimeError, match="differs from PyTorch's"):
         export_network(network, tmp_path / "net.xml", "openvino")
     assert list(tmp_path.iterdir()) == []
@@ -110,8 +104,8 @@ def test_graph_and_weights_appear_together_or_not_at_all(blocked: str, tmp_path:
     assert [path.name for path in (tmp_path / "out").iterdir()] == [blocked]
 
 
-def test_error_names_the_missing_package(network: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
+def test_error_names_the_missing_package(network: Isomer, tmp_path: Path) -> None:
+    uninstall("openvino")
     with pytest.raises(InputError, match=r'needs openvino; run: .*pip install ".+\[export\]"'):
         export_network(network, tmp_path / "net.xml", "openvino")
 
@@ -164,9 +158,9 @@ def test_int8_needs_openvino_with_processing(
     assert "--int8: needs --format openvino without --raw" in capsys.readouterr().err
 
 
-def test_int8_error_names_the_missing_package(network: Isomer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_int8_error_names_the_missing_package(network: Isomer, tmp_path: Path) -> None:
     pytest.importorskip("openvino")
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None if name == "nncf" else find_spec(name))
+    uninstall("nncf")
     with pytest.raises(InputError, match=r'8-bit integers: needs nncf; .*pip install ".+\[int8\]"'):
         export_int8(network, tmp_path / "net.xml", [])
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from stand_ins.machines import pretend_control_groups, pretend_cores
 
 from isomer.runtime import machine
 
@@ -27,19 +28,9 @@ QUOTA, PERIOD = "cpu/cpu.cfs_quota_us", "cpu/cpu.cfs_period_us"
     ],
 )
 def test_the_lowest_limit_counts(
-    groups: str | None,
-    files: dict[str, str],
-    cores: int,
-    memory: int | None,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
+    groups: str | None, files: dict[str, str], cores: int, memory: int | None, tmp_path: Path
 ) -> None:
-    monkeypatch.setattr("os.sched_getaffinity", lambda _: set(range(8)), raising=False)
-    monkeypatch.setattr("os.cpu_count", lambda: 8)
-    monkeypatch.setattr(machine, "_GROUPS", tmp_path)
-    monkeypatch.setattr(machine, "_OWN_GROUPS", tmp_path / "own")
+    pretend_cores(8)
     all_memory = machine.memory_limit()
-    for name, text in (files | ({"own": groups} if groups else {})).items():
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text(f"{text}\n")
+    pretend_control_groups(tmp_path, groups, files)
     assert (machine.usable_cores(), machine.memory_limit()) == (cores, memory or all_memory)

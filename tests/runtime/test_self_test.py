@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import numpy as np
 import pytest
+from stand_ins import temporarily
+from stand_ins.devices import bundle_only, pretend_arm
+from stand_ins.machines import pretend_architecture
+from stand_ins.packages import uninstall
 
 from isomer.cli.checks.networks import check_networks
 from isomer.cli.checks.result import CheckState
 from isomer.errors import InputError
-from isomer.runtime import Runtime, network, self_test, ways
+from isomer.runtime import Runtime, network, self_test
 from isomer.runtime.network import load_network
 from isomer.runtime.probes import PROBES, compare_samples, read_answer, take_samples
 from isomer.runtime.ways import BundledGraph, Way, list_graphs, list_ways
@@ -21,13 +25,14 @@ class Machine:
     """Stands in for the runtimes: its ways return the stored answer, unless they have a fault, and take given times."""
 
     def __init__(self):
-        self.faults, self.seconds, self.now, self.probed = {}, {}, 0.0, []
+        self.faults, self.seconds, self.probed = {}, {}, []
+        self.clock = pretend_arm(self.load)
 
-    def load(self, _, way, *threads):
+    def load(self, way):
         name = way.precision if way.backend == "openvino" else "onnx"
 
         def run(inputs):
-            self.now += self.seconds.get(name, 0.1)
+            self.clock.advance(self.seconds.get(name, 0.1))
             is_probe, fault = inputs is not OTHER_INPUT, self.faults.get(name)
             if fault == "does not compile" or (fault == "fails for another shape" and not is_probe):
                 raise RuntimeError("not supported")
@@ -49,17 +54,8 @@ class Machine:
 @pytest.fixture
 def arm(monkeypatch, tmp_path, load_each_time):
     pytest.importorskip("onnxruntime")
-    machine = Machine()
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    monkeypatch.setattr("platform.machine", lambda: "arm64")
-    monkeypatch.setattr(
-        "isomer.runtime.backends.openvino_core.ov.Core.get_property", lambda *_: ["FP32", "FP16", "INT8"]
-    )
-    monkeypatch.setattr(network, "_load_in_openvino", machine.load)
-    monkeypatch.setattr(network, "_load_in_onnxruntime", machine.load)
-    monkeypatch.setattr(self_test, "take_samples", lambda outputs: outputs)
-    monkeypatch.setattr(self_test, "perf_counter", lambda: machine.now)
-    return machine
+    return Machine()
 
 
 @pytest.mark.parametrize(
@@ -86,8 +82,8 @@ def test_the_precision_of_the_user_wins(arm):
 
 def test_nothing_is_timed_on_x86_or_without_a_cache(arm, monkeypatch, tmp_path):
     arm.seconds = {"float32": 0.01}
-    with monkeypatch.context() as patch:
-        patch.setattr("platform.machine", lambda: "x86_64")
+    with temporarily():
+        pretend_architecture("x86_64")
         assert arm.run() == "int8"
     (tmp_path / "file").touch()
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "file"))
@@ -110,8 +106,8 @@ def test_a_way_that_fails_for_another_shape_is_replaced(arm, caplog):
     assert len(caplog.messages) == 1
 
 
-def test_without_a_working_way_the_error_names_the_other_backend(arm, monkeypatch):
-    monkeypatch.setattr(ways, "find_spec", lambda name: None)
+def test_without_a_working_way_the_error_names_the_other_backend(arm):
+    uninstall("onnxruntime")
     arm.faults = dict.fromkeys(["int8", "float16", "float32"], "wrong")
     with pytest.raises(InputError, match=r"^dinov2: fails on this processor \(.*% off\); .*install .*\[onnx\]"):
         arm.run()
@@ -125,8 +121,8 @@ def test_a_lack_of_memory_is_not_held_against_a_way(arm):
     assert arm.run() == "int8"
 
 
-def test_the_doctor_notices_a_way_that_has_become_wrong(arm, monkeypatch):
-    monkeypatch.setattr(ways, "list_graphs", lambda: [GRAPH])
+def test_the_doctor_notices_a_way_that_has_become_wrong(arm):
+    bundle_only(GRAPH)
     assert check_networks().state is CheckState.ok
     arm.faults = {"int8": "wrong"}
     result = check_networks()

@@ -1,13 +1,13 @@
 from __future__ import annotations
 
-import multiprocessing
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from stand_ins import Selector, open_color_session, segment_bright
+from stand_ins import temporarily
+from stand_ins.servers import fork_workers
+from stand_ins.workers import Selector, open_color_session, segment_bright
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -27,14 +27,9 @@ def clip(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="module", autouse=True)
 def quick_workers(pytestconfig: pytest.Config) -> Iterator[None]:
     """Fork workers from a process that has imported what they need; the programs in `tests/compat` spawn them."""
-    with pytest.MonkeyPatch.context() as patch:
-        if "forkserver" in multiprocessing.get_all_start_methods():
-            context = multiprocessing.get_context("forkserver")
-            patch.chdir(pytestconfig.rootpath)  # elsewhere, the module would silently not be found
-            context.set_forkserver_preload(["tests.serve.preloaded"])
-            patch.setattr(
-                "isomer.serve.workers.worker_process.multiprocessing", SimpleNamespace(get_context=lambda _: context)
-            )
+    with temporarily(), pytest.MonkeyPatch.context() as patch:
+        patch.chdir(pytestconfig.rootpath)  # elsewhere, the module would silently not be found
+        fork_workers("tests.serve.preloaded")
         yield
 
 

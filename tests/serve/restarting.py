@@ -7,8 +7,8 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-import stand_ins
 from serving import JobQueue, serve_queue
+from stand_ins import workers
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
@@ -23,8 +23,8 @@ class Server:
     def __init__(
         self,
         folder: Path,
-        segment: Callable[..., Any] = stand_ins.segment_everybody,
-        session: Callable[..., Any] = stand_ins.Selector,
+        segment: Callable[..., Any] = workers.segment_everybody,
+        session: Callable[..., Any] = workers.Selector,
         *,
         token: str | None = None,
         is_demo: bool = False,

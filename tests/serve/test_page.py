@@ -10,7 +10,6 @@ from xml.etree import ElementTree
 
 import numpy as np
 import pytest
-import stand_ins
 from browsing import (
     JOB,
     SCREENS,
@@ -35,6 +34,7 @@ from browsing import (
 from PIL import Image
 from restarting import Server
 from serving import decode_video, encode_images, gray, two_squares, unzip
+from stand_ins import workers
 
 from isomer.media import OUTPUT_FORMATS
 
@@ -66,7 +66,7 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
         for rectangle in (find_rectangle(browser, name) for name in names):
             assert 0 <= rectangle["top"] < rectangle["bottom"] <= height
 
-    with Server(tmp_path / "jobs", stand_ins.held, is_demo=True) as server:
+    with Server(tmp_path / "jobs", workers.held, is_demo=True) as server:
         browser.get(server.address)
         until(browser, "document.querySelector('[name=quality]')")
         check_layout("purposes", "drop")
@@ -84,7 +84,7 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
         until_pixel(browser, BACKGROUND, BLACK)  # transparent
         go_to_frame(browser, 4)
         assert not browser.find_element("id", "download-likely").is_displayed()
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until(browser, f"{KEPT} === 'true,true'")
         go_to_frame(browser, 5)
         until_state(browser)
@@ -124,7 +124,7 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
 
 def test_every_download_opens_and_the_project_does_so_on_the_page(browser: Any, tmp_path: Path) -> None:
     video = encode_images(tmp_path / "two.mp4", two_squares(2))
-    with Server(tmp_path / "jobs", stand_ins.with_bystanders) as server:
+    with Server(tmp_path / "jobs", workers.with_bystanders) as server:
         open_video(browser, server.address, video)
         until(browser, f"{KEPT} === 'true,false'")  # a bystander
         button = browser.find_element("css selector", "#objects-found button")
@@ -154,7 +154,7 @@ def test_every_download_opens_and_the_project_does_so_on_the_page(browser: Any, 
 
 
 def test_a_click_changes_its_frame_at_once_and_spreads_on_the_timeline(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", session=stand_ins.Eraser) as server:
+    with Server(tmp_path / "jobs", session=workers.Eraser) as server:
         open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(10)))
         go_to_frame(browser, 4)
         choose(browser, "view", "mask")
@@ -166,7 +166,7 @@ def test_a_click_changes_its_frame_at_once_and_spreads_on_the_timeline(browser: 
         for frame, color in (5, BLACK), (8, WHITE):
             go_to_frame(browser, frame)
             until_pixel(browser, ORANGE, color)
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until_pixel(browser, ORANGE, BLACK)
         until_state(browser, "1 correction")
         until_unreached(browser)
@@ -174,7 +174,7 @@ def test_a_click_changes_its_frame_at_once_and_spreads_on_the_timeline(browser: 
 
 
 def test_frames_are_corrected_while_the_job_runs(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.held) as server:
+    with Server(tmp_path / "jobs", workers.held) as server:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(10)))
         until_segmented(browser, 5)
@@ -185,7 +185,7 @@ def test_frames_are_corrected_while_the_job_runs(browser: Any, tmp_path: Path) -
         until_pixel(browser, BLUE, WHITE)
         click_picture(browser, *BLUE)
         until_pixel(browser, BLUE, BLACK)
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until_state(browser, "1 correction")
         assert browser.find_element("id", "position").text == "2 / 9"
         go_to_frame(browser, 9)
@@ -205,7 +205,7 @@ def open_joined_squares(browser: Any, server: Server, folder: Path) -> None:
 
 @pytest.mark.parametrize("has_rested", [True, False])
 def test_one_click_keeps_a_thing_and_a_second_takes_the_next(browser: Any, tmp_path: Path, has_rested: bool) -> None:
-    with Server(tmp_path / "jobs", session=stand_ins.Splitter) as server:
+    with Server(tmp_path / "jobs", session=workers.Splitter) as server:
         open_joined_squares(browser, server, tmp_path)
         choose(browser, "tool", "only")
         if has_rested:
@@ -244,7 +244,7 @@ def test_a_second_click_takes_a_clear_thing_back_and_empty_frames_are_reported(
 
 
 def test_a_click_drops_one_of_two_things_that_share_an_id(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", session=stand_ins.Splitter) as server:
+    with Server(tmp_path / "jobs", session=workers.Splitter) as server:
         open_joined_squares(browser, server, tmp_path)
         click_picture(browser, *BLUE)
         for button, kept, state in (

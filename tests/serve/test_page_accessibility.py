@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import stand_ins
 from browsing import (
     choose,
     choose_video,
@@ -23,6 +22,7 @@ from browsing import (
 )
 from restarting import Server
 from serving import encode_images, two_squares
+from stand_ins import workers
 
 AXE = next(
     filter(Path.exists, (folder / "node_modules/axe-core/axe.min.js" for folder in Path(__file__).parents)), None
@@ -96,7 +96,7 @@ def test_axe_finds_nothing_wrong(browser: Any, scheme: str, tmp_path: Path) -> N
 
     set_scheme(browser, scheme)
     (tmp_path / "notes.mp4").write_text("not a video")
-    with Server(tmp_path / "jobs", stand_ins.held) as server:
+    with Server(tmp_path / "jobs", workers.held) as server:
         browser.get(server.address)
         browser.execute_script(AXE.read_text(encoding="utf-8"))
         choose_video(browser, tmp_path / "notes.mp4")
@@ -109,7 +109,7 @@ def test_axe_finds_nothing_wrong(browser: Any, scheme: str, tmp_path: Path) -> N
         until_segmented(browser, 5)
         go_to_frame(browser, 2)
         check("running")
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until_state(browser)
         for selector in "#objects-found button", "#adjustments summary", "[value=color]", "[value=brush]":
             click(selector)

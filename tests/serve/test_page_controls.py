@@ -13,7 +13,6 @@ import av
 import cv2
 import numpy as np
 import pytest
-import stand_ins
 from browsing import (
     choose,
     choose_video,
@@ -46,6 +45,7 @@ from serving import (
     two_squares,
     unzip,
 )
+from stand_ins import workers
 
 from isomer.media.images.files import encode_image
 from isomer.options import QUALITY_PRESETS, VideoOptions
@@ -256,7 +256,7 @@ def test_light_and_dark_follow_the_system(browser: Any, address: str, scheme: st
 
 
 def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: Path) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(quality="fast"), stand_ins.fail_with_quality)
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(quality="fast"), workers.fail_with_quality)
     with serve_queue(queue) as address:
         browser.get(address)
         until(browser, "document.querySelector('[name=quality]:checked')?.value === 'fast'")
@@ -269,7 +269,7 @@ def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: 
 
 
 def test_the_page_states_the_terms_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.segment_with_names) as server:
+    with Server(tmp_path / "jobs", workers.segment_with_names) as server:
         browser.get(server.address)
         until(browser, "document.querySelector('[name=quality]')")
         browser.find_element("css selector", "#start [data-terms]").click()
@@ -286,7 +286,7 @@ def test_the_page_states_the_terms_and_objects_have_names(browser: Any, clip: Pa
 
 def test_controls_start_with_the_options_of_the_server(browser: Any, clip: Path, tmp_path: Path) -> None:
     options = VideoOptions(threshold=0.3, objects=True)
-    with serve_queue(JobQueue(tmp_path / "jobs", Limits(), options, stand_ins.segment_bright)) as address:
+    with serve_queue(JobQueue(tmp_path / "jobs", Limits(), options, workers.segment_bright)) as address:
         open_video(browser, address, clip)
         slider = browser.find_element("id", "threshold")
         values = [slider.get_attribute(name) for name in ("min", "max", "step", "value")]

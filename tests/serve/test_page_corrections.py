@@ -8,7 +8,6 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from browsing import (
     JOB,
     SCREENS,
@@ -32,6 +31,7 @@ from browsing import (
 )
 from restarting import Server
 from serving import encode_images, gray, two_squares, unzip
+from stand_ins import workers
 
 KEYS = webdriver.Keys
 ORANGE, BLUE, EMPTY = (46 / 192, 60 / 128), (152 / 192, 50 / 128), (0.52, 0.5)  # in frames 0 to 9
@@ -42,7 +42,7 @@ BARS = "[...document.querySelectorAll('.bar')].map(({ dataset }) => `${dataset.s
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with Server(tmp_path_factory.mktemp("server") / "jobs", session=stand_ins.Splitter) as server:
+    with Server(tmp_path_factory.mktemp("server") / "jobs", session=workers.Splitter) as server:
         yield server.address
 
 
@@ -204,7 +204,7 @@ def test_the_others_return_with_the_correction_that_kept_only_one(
 
 
 def test_a_warning_names_the_frame_as_the_player_does(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", session=stand_ins.open_color_session) as server:
+    with Server(tmp_path / "jobs", session=workers.open_color_session) as server:
         open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(3)))
         press(browser, KEYS.END)
         until(browser, "document.getElementById('scrub').value === '2'")

@@ -30,7 +30,10 @@ from browsing import (
 from drawn_objects import RED, MovingBox, render_boxes
 from restarting import Server
 from serving import decode_video, encode_images
-from stand_ins import segment_in_bars
+from stand_ins.limits import set_limits
+from stand_ins.servers import keep_live_page_open
+from stand_ins.web import open_pages_with
+from stand_ins.workers import segment_in_bars
 
 from isomer.cli.main import main
 from isomer.media import OUTPUT_FORMATS, RenderOptions
@@ -118,12 +121,12 @@ def test_the_screen_spares_bars_as_the_download_does(browser: Any, tmp_path: Pat
 
 
 @pytest.mark.usefixtures("color_network")
-def test_the_live_page_shows_a_file_with_alpha(browser: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_live_page_shows_a_file_with_alpha(browser: Any, tmp_path: Path) -> None:
     frames = render_boxes([MovingBox(RED, (80, 80), lambda index: (20 + index, 50))], 3)
     clip = encode_images(tmp_path / "clip.mp4", [frame.image for frame, _ in frames])
-    urls, is_open, is_seen, close = [], Event(), Event(), LivePage.close
-    monkeypatch.setattr("webbrowser.open", lambda url: urls.append(url) or is_open.set())
-    monkeypatch.setattr(LivePage, "close", lambda page: (is_seen.wait(60), close(page)))  # the clip is too short
+    urls, is_open, is_seen = [], Event(), Event()
+    open_pages_with(lambda url: urls.append(url) or is_open.set())
+    keep_live_page_open(until=is_seen)  # the clip is too short
     pixel = "Array.from(document.getElementById('canvas').getContext('2d').getImageData({}, {}, 1, 1).data)"
     with ThreadPoolExecutor(1) as pool:
         run = pool.submit(main, ["live", str(clip), "--show", "--port", "0", "--size", "192", "--detail", "0"])
@@ -147,7 +150,7 @@ def test_the_live_page_is_for_this_user_alone(tmp_path: Path, monkeypatch: pytes
             return connection.getresponse().status
 
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
-    monkeypatch.setattr("isomer.serve.live_page._MAX_WAIT", 0)
+    set_limits(live_frame_wait_seconds=0)
     queries = set()
     for _ in range(2):
         with closing(LivePage(0, OUTPUT_FORMATS["cutout"], RenderOptions())) as page:

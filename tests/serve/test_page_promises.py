@@ -8,7 +8,6 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from browsing import (
     JOB,
     SCREENS,
@@ -28,6 +27,7 @@ from browsing import (
 from PIL import Image
 from restarting import Server
 from serving import decode_video, encode_images, gray, two_squares, unzip
+from stand_ins import workers
 
 RED, BLUE, BLACK, CORNER = [250, 10, 20], [20, 40, 230], [0, 0, 0], (0.05, 0.9)
 IS_CURRENT = "!document.getElementById('picture-note').textContent"
@@ -133,7 +133,7 @@ def test_the_expected_time_includes_finding_the_subject(browser: Any, video: Pat
         (await import("./saved-videos.js")).saveVideo("earlier", { quality: "default", ...measureTime(job) });
         return [80, 160].map((frames) => expectSeconds("default", frames).total);
     })"""
-    with Server(tmp_path / "jobs", stand_ins.endless) as server:
+    with Server(tmp_path / "jobs", workers.endless) as server:
         browser.get(server.address)
         assert browser.execute_script(script) == [52, 62]
         choose_video(browser, video)

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import stand_ins
 from browsing import (
     choose,
     choose_video,
@@ -24,6 +23,8 @@ from browsing import (
 )
 from restarting import Server
 from serving import encode, encode_images, two_squares
+from stand_ins import workers
+from stand_ins.servers import hold_upload_checks
 
 from isomer.serve.access.tokens import add_token
 
@@ -37,7 +38,7 @@ def server(tmp_path: Path) -> Iterator[Server]:
 
 
 def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.held_late) as server:
+    with Server(tmp_path / "jobs", workers.held_late) as server:
         browser.get(server.address)
         choose_video(browser, encode_images(tmp_path / "two.mp4", list(two_squares(10)) * 6))
         until_segmented(browser, 52)
@@ -53,7 +54,7 @@ def test_the_page_resumes_its_job_after_a_server_restart(browser: Any, tmp_path:
         server.stop()
         until(browser, "document.getElementById('connection').textContent.includes('does not answer')")
         assert browser.find_element("id", "segmented-step").text.endswith("of 60")
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         server.start()
         until_state(browser)
         assert browser.find_element("id", "connection").text == ""
@@ -79,17 +80,16 @@ def test_without_the_server_a_click_is_refused_and_a_choice_waits(browser: Any, 
     assert read_pixel(browser, *orange) == WHITE
 
 
-def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: Path, monkeypatch: Any) -> None:
-    from isomer.serve.workers import tasks
+def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: Path) -> None:
 
-    monkeypatch.setattr(tasks, "check", stand_ins.checking_when_released)
+    hold_upload_checks()
     with Server(tmp_path / "jobs") as server:
         browser.get(server.address)
         choose_video(browser, encode(tmp_path / "long.mp4"))
         until(browser, "document.getElementById('step').textContent === 'Checking'")
         browser.find_element("id", "cancel").click()
         until(browser, is_shown("start"))
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         while list((tmp_path / "jobs").glob("*/")):
             time.sleep(0.1)
         assert not browser.find_elements("css selector", "#saved-videos li")
@@ -134,7 +134,7 @@ def test_a_refused_upload_shows_the_reason(browser: Any, server: Server, tmp_pat
     until(browser, is_shown("start"))
 
 
-@pytest.mark.parametrize(("segment", "button"), [(stand_ins.endless, "cancel"), (stand_ins.held, "stop-job")])
+@pytest.mark.parametrize(("segment", "button"), [(workers.endless, "cancel"), (workers.held, "stop-job")])
 def test_a_job_can_be_cancelled(browser: Any, tmp_path: Path, segment: Any, button: str) -> None:
     with Server(tmp_path / "jobs", segment) as server:
         browser.get(server.address)

@@ -9,7 +9,6 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from browsing import (
     choose,
     choose_video,
@@ -25,6 +24,7 @@ from browsing import (
 )
 from restarting import Server
 from serving import decode_video, encode_images, two_squares
+from stand_ins import workers
 
 from isomer.media.images.files import encode_image
 
@@ -95,7 +95,7 @@ def test_a_project_opens_without_a_search(browser: Any, address: str, video: Pat
 
 def test_a_background_is_chosen_during_the_first_pass(browser: Any, video: Path, tmp_path: Path) -> None:
     (tmp_path / "wall.png").write_bytes(encode_image(np.full((32, 48, 3), (200, 0, 200), np.uint8)))
-    with Server(tmp_path / "jobs", stand_ins.held) as server:
+    with Server(tmp_path / "jobs", workers.held) as server:
         browser.get(server.address)
         choose_video(browser, video, "background")
         until_segmented(browser, 5)
@@ -107,18 +107,18 @@ def test_a_background_is_chosen_during_the_first_pass(browser: Any, video: Path,
         until_pixel(browser, (0.5, 0.9), [200, 0, 200])
         server.stop()  # the job begins again, and keeps the file
         server.start()
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until_state(browser)
         image = decode_video(download(browser, tmp_path / "downloads").read_bytes())[0]
         assert image[115, 96].tolist() == pytest.approx([200, 0, 200], abs=8)
 
 
 def test_steps_are_named_and_a_second_job_has_other_downloads(browser: Any, video: Path, tmp_path: Path) -> None:
-    with Server(tmp_path / "jobs", stand_ins.held) as server:
+    with Server(tmp_path / "jobs", workers.held) as server:
         browser.get(server.address)
         choose_video(browser, video, "sticker")
         until_segmented(browser, 5)
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         until_state(browser)
         choose(browser, "messenger", "telegram")
         assert "/newvideo" in browser.find_element("id", "messenger-help").text

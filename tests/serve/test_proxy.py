@@ -14,8 +14,8 @@ from pathlib import Path
 from socketserver import StreamRequestHandler, TCPServer
 
 import pytest
-import stand_ins
 from serving import JobQueue, create_app, serve_app
+from stand_ins import workers
 
 from isomer.errors import ArgumentError
 from isomer.options import VideoOptions
@@ -51,7 +51,7 @@ def reverse_proxy(upstream: tuple[str, int], stripped_prefix: bytes, added_heade
 
 @pytest.fixture
 def queue(tmp_path: Path) -> JobQueue:
-    return JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.quick)
+    return JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), workers.quick)
 
 
 def fetch(url: str, data: bytes | None = None, **headers: str) -> tuple[int, str, dict[str, str]]:

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 import asyncio
-import mimetypes
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-import stand_ins
 from serving import (
     Start,
     submit,
     wait,
 )
+from stand_ins import workers
+from stand_ins.machines import register_media_type
 
 from isomer.serve.access.guard import HTTPException, RateLimit
 from isomer.serve.app import PAGE
 
 
 def test_the_api_and_metrics_need_the_token(start: Start, clip: Path) -> None:
-    client = start(stand_ins.quick, token="sesame")
+    client = start(workers.quick, token="sesame")
     for headers in ({}, {"authorization": "Bearer other"}, {"authorization": "Basic sesame"}):
         assert client.post("/v1/jobs", files={"frames": b""}, headers=headers).status_code == 401
         assert client.get("/v1/jobs/x", headers=headers).status_code == 401
@@ -36,7 +36,7 @@ def test_the_api_and_metrics_need_the_token(start: Start, clip: Path) -> None:
 
 
 def test_foreign_origins_and_hosts_are_refused(start: Start) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     for headers, status in (
         ({"origin": "http://localhost"}, 404),
         ({"host": "127.0.0.1:8000", "origin": "http://127.0.0.1:8000"}, 404),
@@ -54,7 +54,7 @@ def test_foreign_origins_and_hosts_are_refused(start: Start) -> None:
 
 
 def test_path_traversal_reaches_no_file(start: Start, tmp_path: Path, clip: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     job = wait(client, submit(client, clip))
     secret = tmp_path / "jobs" / job["id"] / "job.json"
     assert secret.exists()
@@ -70,7 +70,7 @@ def test_path_traversal_reaches_no_file(start: Start, tmp_path: Path, clip: Path
 
 
 def test_the_page_loads_nothing_from_elsewhere(start: Start) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     page = client.get("/")
     assert "default-src 'self'" in page.headers["content-security-policy"]
     names = [path.name for path in PAGE.iterdir() if path.is_file()]
@@ -81,17 +81,16 @@ def test_the_page_loads_nothing_from_elsewhere(start: Start) -> None:
         assert "https:" not in text
 
 
-def test_media_types_do_not_depend_on_the_machine(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
-    mimetypes.init()
-    for suffix in (".js", ".css", ".html"):  # as the registry of Windows can
-        monkeypatch.setitem(mimetypes.types_map, suffix, "text/plain")
-    client = start(stand_ins.quick)
+def test_media_types_do_not_depend_on_the_machine(start: Start) -> None:
+    for suffix in (".js", ".css", ".html"):
+        register_media_type(suffix, "text/plain")
+    client = start(workers.quick)
     for path, media_type in (("/page.js", "text/javascript"), ("/page.css", "text/css"), ("/", "text/html")):
         assert client.get(path).headers["content-type"].startswith(media_type)
 
 
 def test_too_many_requests_are_refused_also_with_a_wrong_token(start: Start) -> None:
-    client = start(stand_ins.quick, token="sesame", requests_per_minute=2)
+    client = start(workers.quick, token="sesame", requests_per_minute=2)
     while (response := client.get("/metrics")).status_code == 401:
         pass
     assert (response.status_code, 0 < int(response.headers["retry-after"]) <= 60) == (429, True)

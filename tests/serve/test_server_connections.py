@@ -9,26 +9,25 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import httpx2
 import pytest
-import stand_ins
 from serving import JobQueue, job_folders, serve_app, serve_queue, submit, unzip, wait
+from stand_ins import temporarily, workers
+from stand_ins.limits import set_limits
+from stand_ins.servers import hold_results, keep_idle_connections_in_uvicorn
 from starlette.types import Receive, Scope, Send
 
 from isomer.options import VideoOptions
-from isomer.serve.access import connection
 from isomer.serve.jobs import Job, JobState
 from isomer.serve.options import Limits
 from isomer.serve.routes import job_routes
-from isomer.serve.workers import result_tasks
 
 
 def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(queue=1, upload_seconds=1), VideoOptions(), stand_ins.quick)
+    queue = JobQueue(tmp_path / "jobs", Limits(queue=1, upload_seconds=1), VideoOptions(), workers.quick)
     with (
         serve_queue(queue) as address,
         socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as slow,
@@ -44,7 +43,7 @@ def test_a_slow_upload_times_out_and_frees_its_queue_slot(tmp_path: Path) -> Non
 
 
 @pytest.mark.heavy
-def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_idle_connections_are_closed_to_free_their_slots() -> None:
     async def large(scope: Scope, receive: Receive, send: Send) -> None:
         size = 2**26 if scope["path"] == "/large" else 0
         await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"%d" % size)]})
@@ -56,10 +55,8 @@ def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.Mon
             return client.recv(64)[9:12]
         return b""  # closed as idle, on a slow machine
 
-    for name in ("TICK_SECONDS", "HEAD_SECONDS", "UNREAD_SECONDS"):
-        monkeypatch.setattr(connection, name, 0.2)
-    # Otherwise uvicorn itself would close connections 5 s after an answer.
-    monkeypatch.setattr(connection.uvicorn, "Config", partial(connection.uvicorn.Config, timeout_keep_alive=10**6))
+    set_limits(connection_check_seconds=0.2, request_head_seconds=0.2, unread_response_seconds=0.2)
+    keep_idle_connections_in_uvicorn()
     request = b"GET %s HTTP/1.1\r\nhost: localhost\r\n"
     for sent_bytes in (
         b"",  # nothing at all
@@ -79,16 +76,15 @@ def test_idle_connections_are_closed_to_free_their_slots(monkeypatch: pytest.Mon
 
 
 @pytest.mark.heavy
-def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_slow_response_keeps_its_connection() -> None:
     async def slow(scope: Scope, receive: Receive, send: Send) -> None:
-        with monkeypatch.context() as patch:  # only while it is the server's turn
-            for name in ("HEAD_SECONDS", "UNREAD_SECONDS"):
-                patch.setattr(connection, name, 0)
-            await asyncio.sleep(10 * connection.TICK_SECONDS)
+        with temporarily():  # only while it is the server's turn
+            set_limits(request_head_seconds=0, unread_response_seconds=0)
+            await asyncio.sleep(0.2)
         await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"4194304")]})
         await send({"type": "http.response.body", "body": bytes(2**22)})
 
-    monkeypatch.setattr(connection, "TICK_SECONDS", 0.02)
+    set_limits(connection_check_seconds=0.02)
     with serve_app(slow) as address, socket.create_connection(address) as client:
         client.sendall(b"GET / HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n")
         received = 0
@@ -98,11 +94,9 @@ def test_a_slow_response_keeps_its_connection(monkeypatch: pytest.MonkeyPatch) -
 
 
 @pytest.mark.heavy
-def test_a_result_is_written_once_even_if_the_first_client_leaves(
-    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+def test_a_result_is_written_once_even_if_the_first_client_leaves(tmp_path: Path, clip: Path) -> None:
+    hold_results()
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), workers.segment_bright)
     with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=None) as client:
         results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
         with socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as first:
@@ -110,22 +104,20 @@ def test_a_result_is_written_once_even_if_the_first_client_leaves(
             while not client.get(results).json():
                 time.sleep(0.05)
         assert client.get(results).json(), "writing ended when the client left"
-        stand_ins.release(tmp_path / "jobs")
+        workers.release(tmp_path / "jobs")
         assert client.get(f"{results}/masks").status_code == 200
         assert 'isomer_results_total{kind="masks"} 1.0' in client.get("/metrics").text
 
 
 @pytest.mark.heavy
-def test_a_result_can_be_cancelled_while_it_is_written(
-    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+def test_a_result_can_be_cancelled_while_it_is_written(tmp_path: Path, clip: Path) -> None:
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), workers.segment_bright)
     with serve_queue(queue) as address, httpx2.Client(base_url=address, timeout=None) as client:
         job = wait(client, submit(client, clip))
         results = f"/v1/jobs/{job['id']}/results"
         with ThreadPoolExecutor(1) as pool:
-            with monkeypatch.context() as patch:
-                patch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
+            with temporarily():
+                hold_results()
                 pending_request = pool.submit(client.get, f"{results}/masks")
                 expected = {"kind": "masks", "frames_done": 3, "frames_total": 10}
                 while not any(file.items() >= expected.items() for file in client.get(results).json()):
@@ -139,11 +131,11 @@ def test_a_result_can_be_cancelled_while_it_is_written(
 
 @pytest.mark.heavy
 def test_a_request_that_waits_while_the_server_stops_gets_503_and_no_traceback(
-    tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+    tmp_path: Path, clip: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(connection, "GRACE_SECONDS", 0)
-    monkeypatch.setattr(result_tasks, "write_result", stand_ins.writing_when_released)
-    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), stand_ins.segment_bright)
+    set_limits(server_stop_seconds=0)
+    hold_results()
+    queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions(), workers.segment_bright)
     with httpx2.Client(timeout=None) as client, ThreadPoolExecutor(1) as pool:
         with serve_queue(queue) as client.base_url:
             results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
@@ -154,8 +146,8 @@ def test_a_request_that_waits_while_the_server_stops_gets_503_and_no_traceback(
     assert "Traceback" not in capfd.readouterr().err
 
 
-def test_a_stream_of_events_has_comments_while_nothing_changes(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(job_routes, "COMMENT_SECONDS", 0)
+def test_a_stream_of_events_has_comments_while_nothing_changes() -> None:
+    set_limits(event_comment_seconds=0)
     job = Job()
     states = iter([job, replace(job, state=JobState.done)])
 

@@ -10,7 +10,6 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from serving import (
     Start,
     TestClient,
@@ -26,6 +25,9 @@ from serving import (
     unzip,
     wait,
 )
+from stand_ins import temporarily, workers
+from stand_ins.disks import fill_disk
+from stand_ins.limits import set_limits
 
 from isomer.media.images.files import encode_image
 from isomer.pipeline import segment_video
@@ -33,7 +35,6 @@ from isomer.pipeline.results import Results
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.results.project import read_project
 from isomer.pipeline.storage.store import open_session
-from isomer.serve import editor
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.routes.corrections import CorrectionRequest
 
@@ -92,7 +93,7 @@ def test_a_correction_holds_through_the_shot_and_can_be_undone(client: TestClien
 @pytest.mark.heavy
 def test_results_between_corrections_do_not_change_the_final_masks(start: Start, tmp_path: Path) -> None:
     """With SAM 2: data that is cached between corrections must not change the masks."""
-    client = start(stand_ins.segment_bright, session=open_session)
+    client = start(workers.segment_bright, session=open_session)
     video = encode_images(tmp_path / "two.mp4", two_squares(2))
     job, other_job = (wait(client, submit(client, video)) for _ in range(2))
     for kind, value in ("remove", 0), ("add", 255):
@@ -225,7 +226,7 @@ def test_an_invalid_correction_is_refused_in_one_line(
 
 
 def test_frames_that_are_not_segmented_take_no_correction(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.endless)
+    client = start(workers.endless)
     job = submit(client, clip)
     wait(client, job, "running")
     address = f"/v1/jobs/{job['id']}"
@@ -241,24 +242,22 @@ def test_frames_that_are_not_segmented_take_no_correction(start: Start, clip: Pa
 
 @pytest.mark.heavy
 def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    client = start(workers.segment_bright, session=workers.Eraser)
     job = wait(client, submit(client, clip))
     correction = {"frame": 2, "add": [[0.25, 0.5]], "number": 3}
     client.post(f"/v1/jobs/{job['id']}/corrections", json=correction)
     client.__exit__(None, None, None)
     (job_file,) = tmp_path.glob("jobs/*/job.json")
     (job_file.parent / f"{SCRATCH}x").mkdir()  # as a server that was killed leaves
-    restarted_client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    restarted_client = start(workers.segment_bright, session=workers.Eraser)
     assert not list(tmp_path.glob(f"jobs/*/{SCRATCH}*"))
     assert restarted_client.get(f"/v1/jobs/{job['id']}").json()["corrections"] == [correction]
 
 
 @pytest.mark.heavy
-def test_concurrent_corrections_are_kept_up_to_the_limit(
-    start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(editor, "CORRECTIONS", 12)
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+def test_concurrent_corrections_are_kept_up_to_the_limit(start: Start, clip: Path) -> None:
+    set_limits(corrections_per_job=12)
+    client = start(workers.segment_bright, session=workers.Eraser)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}/corrections"
     corrections = [{"frame": 1, "add": [[index / 100, 0.5]]} for index in range(16)]
@@ -274,13 +273,12 @@ def test_concurrent_corrections_are_kept_up_to_the_limit(
     assert sorted(stored_corrections, key=str) == sorted(accepted, key=str)
 
 
-@pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full here")
-def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path) -> None:
+    client = start(workers.segment_bright, session=workers.Eraser)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}"
-    with monkeypatch.context() as patch:
-        patch.setattr("isomer.serve.job_store.JobStore.save", stand_ins.fail_with_full_disk)
+    with temporarily():
+        fill_disk("jobs")
         response = client.post(f"{address}/corrections", json={"frame": 1, "add": [[0.5, 0.5]]})
     assert (response.status_code, "storage is full" in response.json()["detail"]) == (507, True)
     assert client.get(address).json()["corrections"] == []
@@ -288,7 +286,7 @@ def test_a_correction_is_not_applied_on_a_full_disk(start: Start, clip: Path, mo
 
 @pytest.mark.heavy
 def test_a_shot_can_be_redrawn(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     job = wait(client, submit(client, encode(tmp_path / "short.mp4", count=2)))
     address, before = f"/v1/jobs/{job['id']}", masks(client, job)
     assert client.post(f"{address}/corrections", json={"frame": 1, "redraw": True}).status_code == 201

@@ -9,8 +9,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from serving import Start, TestClient, encode_images, gray, masks, submit, two_squares, unzip, wait
+from stand_ins import workers
 
 CLICK = {"frame": 4, "remove": [[0.37, 0.5]]}  # on the square of `clip`
 
@@ -30,7 +30,7 @@ def wait_until_reached(client: TestClient, address: str, reached: list[list[int]
 
 @pytest.fixture
 def erasing(start: Start, clip: Path) -> tuple[TestClient, dict[str, Any], str]:
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    client = start(workers.segment_bright, session=workers.Eraser)
     job = wait(client, submit(client, clip))
     return client, job, f"/v1/jobs/{job['id']}"
 
@@ -41,7 +41,7 @@ def test_a_click_answers_at_once_and_then_spreads_outward(erasing, tmp_path: Pat
     assert not has_object(client, address, 4)
     assert 0 < wait_until_reached(client, address, [[3, 5]])["progress"] < 1
     assert (has_object(client, address, 5), has_object(client, address, 9, wait=False)) == (False, True)
-    stand_ins.release(tmp_path / "jobs")
+    workers.release(tmp_path / "jobs")
     assert not has_object(client, address, 9)
     assert not masks(client, job).any()
     spread = client.get(f"{address}/corrections/progress").json()
@@ -70,8 +70,8 @@ def test_undo_and_redo_restore_the_masks_also_after_a_restart(erasing, start: St
     assert client.delete(f"{address}/corrections/last").json()["undone"] == [CLICK]
     np.testing.assert_array_equal(masks(client, job), before)
     client.__exit__(None, None, None)
-    stand_ins.release(tmp_path / "jobs")
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
+    workers.release(tmp_path / "jobs")
+    client = start(workers.segment_bright, session=workers.Eraser)
     redone = client.post(f"{address}/corrections/redo").json()
     assert (redone["corrections"], redone["undone"]) == ([CLICK], [])
     assert before.any() > masks(client, job).any()
@@ -92,7 +92,7 @@ def test_a_job_that_is_removed_while_a_correction_spreads_leaves_no_file(erasing
     client, job, address = erasing
     client.post(f"{address}/corrections", json=CLICK)
     assert client.delete(address).status_code == 204
-    stand_ins.release(tmp_path / "jobs")
+    workers.release(tmp_path / "jobs")
     client.__exit__(None, None, None)
     assert not (tmp_path / "jobs" / job["id"]).exists()
 
@@ -107,7 +107,7 @@ def test_features_are_prepared_on_request(erasing, tmp_path: Path) -> None:
 
 @pytest.mark.heavy
 def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.held, session=stand_ins.Selector)
+    client = start(workers.held, session=workers.Selector)
     job = submit(client, clip)
     assert (job["width"], job["fps"], job["frames_total"]) == (96, 25, 10)
     address = f"/v1/jobs/{job['id']}"
@@ -119,14 +119,14 @@ def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip:
     assert has_object(client, address, 4)
     assert client.post(f"{address}/corrections", json=CLICK).status_code == 201
     assert (has_object(client, address, 4), has_object(client, address, 3)) == (False, True)
-    stand_ins.release(tmp_path / "jobs")
+    workers.release(tmp_path / "jobs")
     assert wait(client, job).items() >= {"progress": 1, "step": None, "seconds_left": None}.items()
     assert not masks(client, job)[3:6].any()
     assert not list((tmp_path / "jobs").rglob("*.jpg"))
 
 
 def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
     address, expected = f"/v1/jobs/{job['id']}/corrections", masks(client, job, edges="map")[0] > 0
     rows, columns = np.indices(expected.shape)
@@ -144,7 +144,7 @@ def test_a_brush_paints_and_erases_exactly_its_stroke(start: Start, tmp_path: Pa
 
 
 def test_a_new_object_takes_nothing_from_the_cover(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
     address, selection = f"/v1/jobs/{job['id']}/corrections", {"keep": "all", "drop": 2, "edges": "map"}
     before = masks(client, job, **selection) > 0
@@ -161,7 +161,7 @@ def test_a_new_object_takes_nothing_from_the_cover(start: Start, tmp_path: Path)
 
 @pytest.mark.heavy
 def test_bystanders_are_listed_and_shown_on_request(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.with_bystanders)
+    client = start(workers.with_bystanders)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(6))))
     objects = client.get(f"/v1/jobs/{job['id']}/objects").json()["objects"]
     assert [(obj["number"], obj["is_shown"]) for obj in objects] == [(1, True), (2, False)]
@@ -169,7 +169,7 @@ def test_bystanders_are_listed_and_shown_on_request(start: Start, tmp_path: Path
 
 
 def test_the_object_at_a_point_is_found_also_if_it_is_left_out(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.with_bystanders)
+    client = start(workers.with_bystanders)
     job = wait(client, submit(client, encode_images(tmp_path / "two.mp4", two_squares(2))))
     address = f"/v1/jobs/{job['id']}/objects/at"
     found = [client.get(address, params={"frame": 1, "x": x, "y": 0.35}).json()["number"] for x in (0.2, 0.5, 0.8, 1)]
@@ -181,7 +181,7 @@ def test_a_point_is_outlined_and_its_thing_is_split_off(start: Start, tmp_path: 
     images = two_squares(2)
     for image in images:
         image[46:52, 50:140] = 230  # joins the squares
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     job = wait(client, submit(client, encode_images(tmp_path / "joined.mp4", images)))
     address, point = f"/v1/jobs/{job['id']}", {"frame": 0, "x": 0.8, "y": 0.3}
     [polygon] = client.get(f"{address}/corrections/meanings", params=point).json()["meanings"][0]
@@ -202,7 +202,7 @@ def test_a_point_is_outlined_and_its_thing_is_split_off(start: Start, tmp_path: 
 @pytest.mark.heavy
 def test_the_timeline_has_thumbnails(start: Start, tmp_path: Path) -> None:
     images = two_squares(12)
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     address = f"/v1/jobs/{wait(client, submit(client, encode_images(tmp_path / 'two.mp4', images)))['id']}"
     timeline = client.get(f"{address}/timeline").json()
     assert (timeline["cuts"], timeline["empty"]) == ([], [])
@@ -223,7 +223,7 @@ def test_one_cutout_is_that_of_the_download(erasing, params: dict[str, Any]) -> 
 
 @pytest.mark.heavy
 def test_the_progress_says_that_a_click_has_changed_nothing(start: Start, clip: Path) -> None:
-    client = start(stand_ins.segment_bright, session=stand_ins.open_color_session)
+    client = start(workers.segment_bright, session=workers.open_color_session)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}/corrections"
 

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-import stand_ins
 from serving import (
     JobQueue,
     Start,
@@ -15,6 +14,8 @@ from serving import (
     submit,
     wait,
 )
+from stand_ins import workers
+from stand_ins.servers import break_job_store
 
 from isomer.media.images.files import encode_image
 from isomer.options import VideoOptions
@@ -42,7 +43,7 @@ def test_a_wrong_method_gives_405_and_a_wrong_path_404(client: TestClient, metho
 
 
 def test_a_misspelled_parameter_is_named(start: Start, clip: Path) -> None:
-    response = start(stand_ins.segment_bright).post("/v1/jobs?qualty=fast", files={"video": clip.read_bytes()})
+    response = start(workers.segment_bright).post("/v1/jobs?qualty=fast", files={"video": clip.read_bytes()})
     assert response.status_code == 422
     assert response.json()["detail"].startswith("qualty: no such parameter (did you mean quality?)")
 
@@ -56,7 +57,7 @@ def test_a_bad_parameter_gets_one_line(query: str, client: TestClient, clip: Pat
 
 
 def test_the_api_is_described(start: Start) -> None:
-    api = start(stand_ins.quick).get("/openapi.json").json()
+    api = start(workers.quick).get("/openapi.json").json()
     assert {"/v1/jobs", "/v1/jobs/{job_id}", "/v1/jobs/{job_id}/results/{kind}"} <= api["paths"].keys()
     for path in api["paths"].values():
         for operation in path.values():
@@ -68,8 +69,8 @@ def test_the_api_is_described(start: Start) -> None:
 def test_the_description_suffices_to_call_every_route(start: Start, clip: Path, tmp_path: Path) -> None:
     """Calls each route as a generated client does, and checks status and content of the answer."""
     jsonschema = pytest.importorskip("jsonschema")
-    client = start(stand_ins.segment_bright, session=stand_ins.Eraser)
-    stand_ins.release(tmp_path / "jobs")
+    client = start(workers.segment_bright, session=workers.Eraser)
+    workers.release(tmp_path / "jobs")
     api = client.get("/openapi.json").json()
     parameters = {"job_id": wait(client, submit(client, clip))["id"], "kind": "masks", "frame": 1, "title": "Hi"}
     bodies = {
@@ -100,11 +101,11 @@ def test_the_description_suffices_to_call_every_route(start: Start, clip: Path, 
             parameters["name"] = response.json()["background"].removeprefix("upload:")
 
 
-def test_errors_have_only_a_detail_as_the_api_describes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_errors_have_only_a_detail_as_the_api_describes(tmp_path: Path) -> None:
     queue = JobQueue(tmp_path / "jobs", Limits(), VideoOptions())
     with TestClient(create_app(queue), base_url="http://localhost", raise_server_exceptions=False) as client:
         api = client.get("/openapi.json").json()
-        monkeypatch.setattr(queue.store, "get", lambda identifier: 1 / 0)
+        break_job_store()
         assert client.get("/v1/jobs/x").status_code == 500
         for method, path in (
             ("GET", "/v1/jobs/x"),

@@ -8,16 +8,16 @@ import re
 from pathlib import Path
 
 import pytest
-import stand_ins
 from serving import (
     Start,
     submit,
     wait,
 )
+from stand_ins import workers
 
 
 def test_metrics_count_jobs_frames_bytes_and_requests(start: Start, clip: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     wait(client, submit(client, clip))
     client.get("/v1/jobs/unknown")
     text = client.get("/metrics").text
@@ -33,7 +33,7 @@ def test_metrics_count_jobs_frames_bytes_and_requests(start: Start, clip: Path) 
 
 
 def test_unknown_http_methods_are_counted_together(start: Start) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     for method in ("GET", "PATCH", "MADE-UP", "A1", "A2"):
         client.request(method, "/v1/jobs")
     counts = re.findall(r'isomer_http_requests_total\{method="(.*?)",.*\} (.*)', client.get("/metrics").text)
@@ -44,7 +44,7 @@ def test_requests_and_jobs_are_logged_by_the_jobs_id(
     start: Start, clip: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     caplog.set_level(logging.INFO, "isomer")
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     job = wait(client, submit(client, clip))
     client.get("/v1/jobs/none")
     states = [line.split() for line in caplog.messages if line.startswith(f"job id={job['id']} ")]
@@ -60,7 +60,7 @@ def test_requests_and_jobs_are_logged_by_the_jobs_id(
 def test_an_error_is_logged_as_one_line_with_the_job(
     start: Start, clip: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    client = start(stand_ins.faulty)
+    client = start(workers.faulty)
     job = wait(client, submit(client, clip))
     (line,) = (record.getMessage() for record in caplog.records if record.levelno == logging.ERROR)
     assert line.startswith(f'job id={job["id"]} error="Traceback')
@@ -71,7 +71,7 @@ def test_an_error_is_logged_as_one_line_with_the_job(
 def test_an_internal_error_is_logged_but_hidden_from_the_client(
     start: Start, clip: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    client = start(stand_ins.faulty)
+    client = start(workers.faulty)
     job = wait(client, submit(client, clip))
     assert (job["state"], "secret" in job["error"]) == ("failed", False)
     assert "a secret of the server" in caplog.text

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-import stand_ins
 from serving import Start, as_files, encode, encode_images, gray, job_folders, masks, submit, two_squares, unzip, wait
+from stand_ins import workers
 
 from isomer import segment_video
 from isomer.pipeline import open_project
@@ -24,7 +24,7 @@ CLICK = {"frame": 1, "remove": [[0.79, 0.36]]}  # on the right square
 def test_a_project_has_the_masks_of_its_job_and_opens_again(
     start: Start, tmp_path: Path, query: str, first: int, count: int
 ) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     video = encode_images(tmp_path / "two.mp4", two_squares(6))
     job = wait(client, client.post(f"/v1/jobs?{query}", files={"video": ("two.mp4", video.read_bytes())}).json())
     client.post(f"/v1/jobs/{job['id']}/corrections", json=CLICK)
@@ -49,7 +49,7 @@ def test_a_project_has_the_masks_of_its_job_and_opens_again(
 
 @pytest.mark.heavy
 def test_the_project_of_a_video_with_a_long_name_finds_it(start: Start, clip: Path, tmp_path: Path) -> None:
-    client, video = start(stand_ins.segment_bright), tmp_path / "home" / ("\u732b" * 82 + ".mp4")
+    client, video = start(workers.segment_bright), tmp_path / "home" / ("\u732b" * 82 + ".mp4")
     video.parent.mkdir()
     video.write_bytes(clip.read_bytes())
     job = wait(client, client.post("/v1/jobs", files={"video": (video.name, video.read_bytes())}).json())
@@ -61,7 +61,7 @@ def test_the_project_of_a_video_with_a_long_name_finds_it(start: Start, clip: Pa
 
 
 def test_a_bad_project_is_refused_at_once(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright, upload_mib=1)
+    client = start(workers.segment_bright, upload_mib=1)
     job = wait(client, submit(client, clip))
     project, video = client.get(f"/v1/jobs/{job['id']}/project").content, clip.read_bytes()
     large = io.BytesIO()

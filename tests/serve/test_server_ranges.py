@@ -7,8 +7,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-import stand_ins
 from serving import Start, TestClient, encode_images, gray, masks, submit, two_squares, wait
+from stand_ins import workers
 
 COUNT = 6
 LEFT, RIGHT = {"frame": 2, "remove": [[40 / 192, 60 / 128]]}, {"frame": 3, "remove": [[152 / 192, 45 / 128]]}
@@ -51,7 +51,7 @@ def corrected_job(client: TestClient, video: Path) -> Job:
 
 
 def test_the_real_session_limits_lists_and_deletes_also_after_a_restart(start: Start, video: Path) -> None:
-    job = Job(start(stand_ins.segment_bright), video)
+    job = Job(start(workers.segment_bright), video)
     first, second = LEFT | {"start": 1, "end": 2}, RIGHT | {"start": 3}
     for correction in first, second:
         job.send("POST", body=correction)
@@ -61,7 +61,7 @@ def test_the_real_session_limits_lists_and_deletes_also_after_a_restart(start: S
         {"correction": second, "changed": [[3, 5]], "is_complete": True},
     ]
     job.client.__exit__(None, None, None)
-    job.client = start(stand_ins.segment_bright)
+    job.client = start(workers.segment_bright)
     job.send("PATCH", "/1", {"end": 4})
     assert job.list_removed() == [[1, 2, 3, 4], [3, 4, 5]]
     assert job.send("DELETE", "/1")["corrections"] == [second]
@@ -130,7 +130,7 @@ def test_a_bad_range_or_number_is_refused_in_one_line(
 
 
 def test_a_job_that_is_not_done_has_no_list_and_no_sheet(start: Start, clip: Path) -> None:
-    client = start(stand_ins.endless)
+    client = start(workers.endless)
     address = f"/v1/jobs/{wait(client, submit(client, clip), 'running')['id']}/corrections"
     assert [client.get(address + path).status_code for path in ("", "/sheet")] == [409, 409]
     assert client.delete(f"{address}/1").status_code == 422

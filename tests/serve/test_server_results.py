@@ -14,7 +14,6 @@ import av
 import cv2
 import numpy as np
 import pytest
-import stand_ins
 from numpy.typing import NDArray
 from PIL import Image, ImageFont
 from serving import (
@@ -34,6 +33,8 @@ from serving import (
     unzip,
     wait,
 )
+from stand_ins import workers
+from stand_ins.work import record_edge_runtimes
 
 from isomer.media import RenderOptions, SegmentedFrame, open_frames
 from isomer.media.drawing import rendering
@@ -41,7 +42,6 @@ from isomer.media.images.files import encode_image
 from isomer.media.writing.fonts import DEFAULT_FONT
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects, segment_video
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.runtime import Runtime
 from isomer.serve.jobs import Job
 from isomer.serve.options import Limits
@@ -80,7 +80,7 @@ def palette(data: bytes) -> NDArray[np.uint8]:
 
 
 def test_an_anamorphic_video_is_shown_in_its_shape(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     path = encode(tmp_path / "dv.mp4", count=3, size=(96, 64), aspect="4/3")
     job = wait(client, submit(client, path))
     assert (job["width"], job["height"]) == (96, 64)
@@ -232,7 +232,7 @@ def test_the_preview_shows_the_frame_above_its_probability_map(
 
 
 def test_events_end_with_the_result(start: Start, clip: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     job = submit(client, clip)
     with client.stream("GET", f"/v1/jobs/{job['id']}/events") as response:
         assert response.headers["content-type"].startswith("text/event-stream")
@@ -244,7 +244,7 @@ def test_events_end_with_the_result(start: Start, clip: Path) -> None:
 
 @pytest.mark.heavy
 def test_frames_are_taken_in_the_order_they_come(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.segment_bright)
+    client = start(workers.segment_bright)
     images = moving_square(6)
     names = ["../../../b.png", f"{tmp_path}/a.png", "b.png", "b.png", "..", "C:\\z.png"]
     parts = [
@@ -261,7 +261,7 @@ def test_frames_are_taken_in_the_order_they_come(start: Start, tmp_path: Path) -
 
 
 def test_a_removed_job_is_gone(start: Start, clip: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     job = wait(client, submit(client, clip))
     assert client.delete(f"/v1/jobs/{job['id']}").status_code == 204
     for path in ("", "/events", "/preview", "/results/mask"):
@@ -422,12 +422,8 @@ def test_a_point_chooses_the_subject_of_a_job(client: TestClient, tmp_path: Path
         assert client.post(f"/v1/jobs?{query}", files=video).status_code == 422
 
 
-def test_a_single_cutout_runs_on_the_device_of_the_server(client: TestClient, job: dict, monkeypatch) -> None:
-    runtimes = []
-    monkeypatch.setattr(
-        "isomer.pipeline.outputs.EdgeRefiner",
-        lambda _, runtime, *__, **___: runtimes.append(runtime) or EdgeRefiner("map"),
-    )
+def test_a_single_cutout_runs_on_the_device_of_the_server(client: TestClient, job: dict) -> None:
+    runtimes = record_edge_runtimes()
     folder = client.folder / job["id"]
     frame_tasks.render_cutout(folder, Limits(), 0, VideoOptions(backend="onnx", device="cpu"))
     assert runtimes == [Runtime.from_options(VideoOptions(backend="onnx", device="cpu"))]

@@ -6,24 +6,24 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-import stand_ins
 from serving import (
     Start,
     job_folders,
     submit,
     wait,
 )
-
-from isomer.serve.workers import result_tasks
+from stand_ins import temporarily, workers
+from stand_ins.disks import fill_disk
+from stand_ins.servers import fill_disk_for_results
 
 
 def test_small_uploads_fit_into_a_small_storage(start: Start, clip: Path) -> None:
-    client = start(stand_ins.segment_bright, storage_mib=8, upload_mib=512)
+    client = start(workers.segment_bright, storage_mib=8, upload_mib=512)
     assert wait(client, submit(client, clip))["state"] == "done"
 
 
 def test_storage_is_limited(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.quick, upload_mib=1, storage_mib=1)
+    client = start(workers.quick, upload_mib=1, storage_mib=1)
     large = tmp_path / "large.mp4"
     large.write_bytes(clip.read_bytes() + bytes(600_000))  # there is room for one of them
     wait(client, submit(client, large))
@@ -32,7 +32,7 @@ def test_storage_is_limited(start: Start, clip: Path, tmp_path: Path) -> None:
 
 @pytest.mark.heavy
 def test_concurrent_results_stay_within_the_storage_limit(start: Start, tmp_path: Path, clip: Path) -> None:
-    client = start(stand_ins.noisy, upload_mib=1, storage_mib=1)
+    client = start(workers.noisy, upload_mib=1, storage_mib=1)
     job = wait(client, submit(client, clip))
     results = f"/v1/jobs/{job['id']}/results/cutouts?threshold=0."
 
@@ -49,29 +49,20 @@ def test_concurrent_results_stay_within_the_storage_limit(start: Start, tmp_path
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full here")
-def test_a_full_disk_is_reported_for_uploads_results_and_jobs(
-    start: Start, tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    client = start(stand_ins.segment_bright)
+def test_a_full_disk_is_reported_for_uploads_results_and_jobs(start: Start, tmp_path: Path, clip: Path) -> None:
+    client = start(workers.segment_bright)
     job = wait(client, submit(client, clip))
 
-    async def write_to_full_disk(*_: object) -> str:
-        Path("/dev/full").write_bytes(b"x")
-        raise AssertionError
-
     full_disk_error = {"detail": "the storage is full; remove a video, or wait until old ones expire"}
-    for name, stand_in in (
-        ("routes.job_routes.receive_form", write_to_full_disk),
-        ("job_store.JobStore.save", stand_ins.fail_with_full_disk),
-    ):
-        with monkeypatch.context() as patch:
-            patch.setattr(f"isomer.serve.{name}", stand_in)
+    for files in "uploads", "jobs":
+        with temporarily():
+            fill_disk(files)
             response = client.post("/v1/jobs", files={"video": clip.read_bytes()})
         assert (response.status_code, response.json()) == (507, full_disk_error)
         assert job_folders(tmp_path) == [job["id"]]
-    monkeypatch.setattr(result_tasks, "write_result", stand_ins.fail_with_full_disk)
+    fill_disk_for_results()
     response = client.get(f"/v1/jobs/{job['id']}/results/masks")
     assert (response.status_code, response.json()) == (507, full_disk_error)
-    failing_client = start(stand_ins.fail_with_full_disk, folder=tmp_path / "other")
+    failing_client = start(workers.fail_with_full_disk, folder=tmp_path / "other")
     failed_job = wait(failing_client, submit(failing_client, clip))
     assert (failed_job["state"], failed_job["error"]) == ("failed", full_disk_error["detail"])

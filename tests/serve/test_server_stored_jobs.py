@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 from PIL import Image
 from serving import Start, masks, wait
-from stand_ins import segment_bright
+from stand_ins.workers import segment_bright
 
 from isomer.masks import iou
 from isomer.options import VideoOptions

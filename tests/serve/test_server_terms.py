@@ -6,14 +6,14 @@ import json
 from pathlib import Path
 
 import pytest
-import stand_ins
 from serving import JobQueue, Start, TestClient, create_app, submit, unzip, wait
+from stand_ins import workers
 
 from isomer.options import VideoOptions
 from isomer.serve.options import Limits
 
 
-def start_with(options: VideoOptions, folder: Path, task=stand_ins.segment_with_names) -> TestClient:
+def start_with(options: VideoOptions, folder: Path, task=workers.segment_with_names) -> TestClient:
     return TestClient(create_app(JobQueue(folder, Limits(), options, task)), base_url="http://localhost")
 
 
@@ -23,7 +23,7 @@ REFUSAL = "job: its weights may rule out paid work"
 
 @pytest.mark.parametrize("option", [None, "names", "commercial"])
 def test_only_names_turn_the_detector_on(start: Start, clip: Path, option: str | None) -> None:
-    client = start(stand_ins.segment_with_names)
+    client = start(workers.segment_with_names)
     response = client.post("/v1/jobs", params={option: True} if option else {}, files={"video": clip.read_bytes()})
     job = wait(client, response.json())
     assert job["warning"] == f"names={option == 'names'} commercial=False"
@@ -40,7 +40,7 @@ def test_a_commercial_server_has_only_commercial_jobs_and_projects(start: Start,
         return client.get(f"/v1/jobs/{job['id']}/project").content
 
     with start_with(COMMERCIAL, tmp_path / "one") as client, start_with(RESTRICTED, tmp_path / "other") as other:
-        for project in create_project(client), create_project(start(stand_ins.segment_with_names)):
+        for project in create_project(client), create_project(start(workers.segment_with_names)):
             assert json.loads(unzip(project)["square.isomer.json"])["commercial"] is True
             job = other.post("/v1/jobs", files=video | {"project": ("project.zip", project)}).json()
             assert job["free_weights"] is True
@@ -61,8 +61,8 @@ def test_a_commercial_server_takes_over_the_jobs_of_the_default(clip: Path, tmp_
 
 @pytest.mark.heavy
 def test_a_commercial_server_runs_no_other_weights_for_earlier_jobs(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start_with(RESTRICTED, tmp_path / "jobs", stand_ins.held).__enter__()
-    stand_ins.release(tmp_path / "jobs")
+    client = start_with(RESTRICTED, tmp_path / "jobs", workers.held).__enter__()
+    workers.release(tmp_path / "jobs")
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
     files = {"video": clip.read_bytes(), "project": client.get(f"{address}/project").content}
     (tmp_path / "jobs" / "released").unlink()

@@ -5,17 +5,17 @@ from __future__ import annotations
 import os
 import queue
 import re
-import socket
 import stat
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-import stand_ins
-from serving import JobQueue, TestClient, submit, uvicorn, wait
+from serving import TestClient, submit, wait
+from stand_ins import temporarily
+from stand_ins.servers import serve_without_network
+from stand_ins.web import open_pages_with
 
 from isomer.cli.main import main
 
@@ -27,24 +27,19 @@ needs_permissions = pytest.mark.skipif(os.name != "posix", reason="Windows has n
 def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a command whose server ends after `use(client, token)`; return the printed address and what that returns."""
 
-    async def load_nothing(_: JobQueue) -> None:
-        pass
-
     def run_command(*words: str, use: Callable[[TestClient, str | None], Any] = fetch_statuses) -> tuple[str, Any]:
-        async def serve(server: uvicorn.Server, **_: object) -> None:
+        def connect(app: Any) -> None:
             address = re.search(r"serving on (\S+)", capsys.readouterr().out)[1]
-            with TestClient(server.config.app, base_url="http://localhost") as client:
+            with TestClient(app, base_url="http://localhost") as client:
                 results.append((address, use(client, find_token(address))))
 
         results: list[tuple[str, Any]] = []
-        monkeypatch.setattr(uvicorn.Server, "serve", serve)
-        assert main([*words, "--port", "0", "--data", str(tmp_path / "jobs"), "--verbose"]) == 0
+        with temporarily():
+            serve_without_network(connect)
+            assert main([*words, "--port", "0", "--data", str(tmp_path / "jobs"), "--verbose"]) == 0
         return results[0]
 
     monkeypatch.delenv("ISOMER_TOKEN", raising=False)
-    monkeypatch.setattr(JobQueue, "load", load_nothing)
-    monkeypatch.setattr("isomer.serve.job_queue.JobQueue", partial(JobQueue, segment=stand_ins.quick))
-    monkeypatch.setattr("isomer.serve.server.bind_port", lambda *_: socket.create_server(("127.0.0.1", 0)))
     return run_command
 
 
@@ -72,7 +67,7 @@ def test_a_server_on_loopback_needs_no_token(run: Run) -> None:
 
 def test_the_demo_opens_its_page_with_a_new_token(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     opened: queue.Queue[str] = queue.Queue()
-    monkeypatch.setattr("webbrowser.open", opened.put)
+    open_pages_with(opened.put)
     monkeypatch.setenv("ISOMER_TOKEN", " ")  # as good as none
     address, statuses = run("demo")
     assert (opened.get(), statuses) == (address, [401, 200, 401])

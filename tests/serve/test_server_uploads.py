@@ -11,7 +11,6 @@ from typing import Any
 
 import av
 import pytest
-import stand_ins
 from serving import (
     Start,
     TestClient,
@@ -21,6 +20,7 @@ from serving import (
     submit,
     wait,
 )
+from stand_ins import workers
 
 from isomer.media.images.files import encode_image
 
@@ -61,7 +61,7 @@ def write_mjpeg(path: Path, size: tuple[int, int], count: int) -> None:
     ],
 )
 def test_bad_uploads_are_refused(start: Start, tmp_path: Path, files: Any, reason: str) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     response = client.post("/v1/jobs", files=files)
     assert response.status_code == 422
     assert reason in response.json()["detail"]
@@ -78,7 +78,7 @@ def test_bad_uploads_are_refused(start: Start, tmp_path: Path, files: Any, reaso
     ],
 )
 def test_playlists_are_refused_and_not_followed(start: Start, tmp_path: Path, clip: Path, playlist: str) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.settimeout(0)
         for address in (clip.as_uri(), f"http://127.0.0.1:{listener.getsockname()[1]}/clip.mp4"):
@@ -90,7 +90,7 @@ def test_playlists_are_refused_and_not_followed(start: Start, tmp_path: Path, cl
 
 
 def test_broken_forms_are_refused(start: Start, tmp_path: Path, clip: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     boundary = {"content-type": "multipart/form-data; boundary=b"}
     part = b'--b\r\ncontent-disposition: form-data; name="video"; filename="v"\r\n\r\n' + clip.read_bytes()
     for content, headers, status in (
@@ -107,7 +107,7 @@ def test_broken_forms_are_refused(start: Start, tmp_path: Path, clip: Path) -> N
 
 
 def test_frames_and_pixels_are_limited(start: Start, tmp_path: Path, clip: Path) -> None:
-    few_frames_client = start(stand_ins.quick, frames=9)
+    few_frames_client = start(workers.quick, frames=9)
     response = few_frames_client.post("/v1/jobs", files={"video": clip.read_bytes()})
     assert (response.status_code, response.json()["detail"]) == (
         422,
@@ -116,13 +116,13 @@ def test_frames_and_pixels_are_limited(start: Start, tmp_path: Path, clip: Path)
     frames = [("frames", encode_image(image)) for image in moving_square(10)]
     assert few_frames_client.post("/v1/jobs", files=frames).status_code == 422
     assert few_frames_client.post("/v1/jobs", files=frames[:9]).status_code == 202
-    few_pixels_client = start(stand_ins.quick, folder=tmp_path / "small", pixels=96 * 64 - 1)
+    few_pixels_client = start(workers.quick, folder=tmp_path / "small", pixels=96 * 64 - 1)
     response = few_pixels_client.post("/v1/jobs", files={"video": clip.read_bytes()})
     assert (response.status_code, "pixels" in response.text) == (422, True)
 
 
 def test_a_video_that_cannot_be_decoded_is_refused_with_the_reason(start: Start, clip: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     for codec, message in (b"encv", "video: is encrypted"), (b"xyz1", "video: its codec"):
         response = client.post("/v1/jobs", files={"video": clip.read_bytes().replace(b"avc1", codec)})
         assert (response.status_code, message in response.text) == (422, True)
@@ -134,7 +134,7 @@ def test_a_header_that_lies_about_the_size_is_refused(start: Start, tmp_path: Pa
     true_size, false_size = struct.pack("<II", 640, 480), struct.pack("<II", 64, 48)
     assert path.read_bytes().count(true_size) == 2
     path.write_bytes(path.read_bytes().replace(true_size, false_size))
-    client = start(stand_ins.quick, pixels=100_000)
+    client = start(workers.quick, pixels=100_000)
     response = client.post("/v1/jobs", files={"video": path.read_bytes()})
     assert (response.status_code, "pixels" in response.text) == (422, True)
 
@@ -145,7 +145,7 @@ def test_frames_that_grow_midway_are_refused(start: Start, tmp_path: Path, size:
     parts = [encode(tmp_path / "small.ts"), encode(tmp_path / "large.ts", size=size)]
     growing_video = tmp_path / "grows.ts"
     growing_video.write_bytes(b"".join(part.read_bytes() for part in parts))
-    client = start(stand_ins.segment_bright, pixels=96 * 64)
+    client = start(workers.segment_bright, pixels=96 * 64)
     job = wait(client, submit(client, growing_video))
     assert (job["state"], job["error"]) == (
         "failed",
@@ -160,13 +160,13 @@ def test_a_header_with_too_few_frames_is_no_way_around_the_limit(start: Start, t
     for header, offset in ((b"avih", 24), (b"strh", 40)):
         struct.pack_into("<I", content, content.index(header) + offset, 3)
     path.write_bytes(content)
-    client = start(stand_ins.segment_bright, frames=5)
+    client = start(workers.segment_bright, frames=5)
     job = wait(client, submit(client, path))
     assert (job["state"], job["error"].startswith("video: more than 5 frames")) == ("failed", True)
 
 
 def test_large_uploads_are_refused(start: Start, tmp_path: Path) -> None:
-    client = start(stand_ins.quick, upload_mib=1)
+    client = start(workers.quick, upload_mib=1)
     response = client.post("/v1/jobs", files={"video": bytes(2**20)})
     assert (response.status_code, "--upload-mib" in response.json()["detail"]) == (413, True)
 
@@ -184,7 +184,7 @@ def test_large_uploads_are_refused(start: Start, tmp_path: Path) -> None:
     ("query", "message"), [({}, "quality default, size 256"), ({"quality": "best"}, "quality best")]
 )
 def test_a_job_has_the_requested_quality(start: Start, clip: Path, query: dict[str, str], message: str) -> None:
-    client = start(stand_ins.fail_with_quality)
+    client = start(workers.fail_with_quality)
     with clip.open("rb") as content:
         job = client.post("/v1/jobs", params=query, files={"video": content}).json()
     assert job["quality"] == query.get("quality", "default")
@@ -192,7 +192,7 @@ def test_a_job_has_the_requested_quality(start: Start, clip: Path, query: dict[s
 
 
 def test_an_unknown_quality_is_refused(start: Start, clip: Path, tmp_path: Path) -> None:
-    client = start(stand_ins.quick)
+    client = start(workers.quick)
     with clip.open("rb") as content:
         response = client.post("/v1/jobs", params={"quality": "perfect"}, files={"video": content})
     assert response.status_code == 422

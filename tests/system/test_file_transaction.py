@@ -1,6 +1,5 @@
 from __future__ import annotations
 
-import errno
 import os
 import subprocess
 import sys
@@ -9,9 +8,12 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
+from stand_ins import temporarily
+from stand_ins.clocks import skip_pauses
+from stand_ins.disks import lock_as_nfs_does, refuse_links, refuse_locks, refuse_removal
+from stand_ins.limits import set_limits
 
 from isomer.errors import InputError
-from isomer.system import files
 from isomer.system.files import FileTransaction, atomic_path, remove_partial_files
 
 LONG = "x" * 251 + ".mp4"
@@ -48,17 +50,15 @@ def write_with_conflict(folder: Path) -> None:
 
 
 @pytest.fixture(params=[True, False], ids=["links", "no links"])
-def with_and_without_links(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(*_: object) -> None:
-        raise OSError
+def with_and_without_links(request: pytest.FixtureRequest) -> None:
 
     if not request.param:
-        monkeypatch.setattr(os, "link", refuse)
+        refuse_links()
 
 
 @pytest.fixture
-def no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(files, "_PAUSES", (0,))
+def no_pauses() -> None:
+    set_limits(busy_file_pauses=(0,))
 
 
 @pytest.fixture
@@ -124,25 +124,24 @@ def test_a_read_only_output_changes_no_files(existing_files: Path) -> None:
 
 
 @windows_only
-def test_an_output_is_replaced_when_its_reader_ends(existing_files: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_output_is_replaced_when_its_reader_ends(existing_files: Path) -> None:
     before = read_tree(existing_files)
     with (existing_files / "a.mp4").open() as reader:
-        monkeypatch.setattr(files.time, "sleep", lambda _: reader.close())
+        skip_pauses(lambda _: reader.close())
         overwrite(existing_files)
     assert read_tree(existing_files) == {**before, "masks/0.png": "new", "a.mp4": "new"}
 
 
 @pytest.mark.usefixtures("no_pauses")
 def test_a_failed_clean_up_hides_no_error_and_is_completed_by_the_next_run(tmp_path: Path) -> None:
-    def refuse(*_: object, **__: object) -> None:
-        raise PermissionError(errno.EACCES, "Permission denied")
 
     def fail(obstacles: ExitStack) -> None:
         with atomic_path(tmp_path / "a.mp4") as partial_path:
             if sys.platform == "win32":
                 obstacles.enter_context(partial_path.open())
             else:
-                obstacles.enter_context(pytest.MonkeyPatch.context()).setattr(Path, "unlink", refuse)
+                obstacles.enter_context(temporarily())
+                refuse_removal()
             raise KeyError
 
     with ExitStack() as obstacles:
@@ -262,23 +261,18 @@ def test_next_run_removes_partial_files_of_killed_processes_only(tmp_path: Path)
     assert read_tree(tmp_path) == {"clip.mp4": "", "masks": None, "new": None}
 
 
-def test_partial_files_are_removed_where_only_writers_may_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def lock_as_nfs_does(file: int, **_: object) -> bool:
-        os.write(file, b"x")
-        return True
+def test_partial_files_are_removed_where_only_writers_may_lock(tmp_path: Path) -> None:
 
     with start_writer(tmp_path):
         pass
-    monkeypatch.setattr("filelock.lock_descriptor", lock_as_nfs_does)
+    lock_as_nfs_does()
     write_again(tmp_path)
     assert read_tree(tmp_path) == {"clip.mp4": "", "masks": None, "new": None}
 
 
-def test_partial_files_stay_on_a_file_system_without_locks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(*_: object, **__: object) -> None:
-        raise OSError(errno.ENOLCK, "No locks available")
+def test_partial_files_stay_on_a_file_system_without_locks(tmp_path: Path) -> None:
 
-    monkeypatch.setattr("filelock.lock_descriptor", refuse)
+    refuse_locks()
     with atomic_path(tmp_path / "clip.mp4") as partial_path:
         partial_path.write_text("first")
         write_again(tmp_path)

@@ -10,6 +10,7 @@ from itertools import count, islice
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from stand_ins.machines import press_ctrl_c_while_a_thread_starts, refuse_threads
 
 from isomer.errors import ArgumentError
 from isomer.system.prefetch import Stages, check_stop, prefetch
@@ -81,19 +82,14 @@ def test_exception_is_raised_unchanged_after_the_earlier_items(ahead: int) -> No
     assert workers() == []
 
 
-def test_a_signal_while_the_thread_starts_ends_it(monkeypatch: pytest.MonkeyPatch) -> None:
-    start = threading.Thread.start
-
-    def start_interrupted(thread: threading.Thread) -> None:
-        start(thread)
-        raise KeyboardInterrupt
+def test_a_signal_while_the_thread_starts_ends_it() -> None:
 
     def source() -> Iterator[int]:
         for number in count():
             time.sleep(0.05)
             yield number
 
-    monkeypatch.setattr(threading.Thread, "start", start_interrupted)
+    press_ctrl_c_while_a_thread_starts()
     numbers = source()
     with pytest.raises(KeyboardInterrupt):
         next(prefetch(numbers))
@@ -145,11 +141,9 @@ def test_a_stream_that_nobody_closes_ends_with_the_interpreter(last_line: str) -
     assert process.stderr.splitlines()[-1:] == (["ZeroDivisionError: division by zero"] if last_line else [])
 
 
-def test_failure_to_start_a_thread_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(thread: threading.Thread) -> None:
-        raise RuntimeError("can't start new thread")
+def test_failure_to_start_a_thread_is_reported() -> None:
 
-    monkeypatch.setattr(threading.Thread, "start", refuse)
+    refuse_threads()
     with pytest.raises(ArgumentError, match="ahead=2: cannot start more threads"):
         list(prefetch(range(3)))
 

@@ -5,31 +5,27 @@ import sys
 import threading
 
 import pytest
+from stand_ins.clocks import Clock, stop_clock
+from stand_ins.limits import set_limits
+from stand_ins.terminals import Terminal, use_standard_error
 
 from isomer.cli.main import _format_warning
 from isomer.system.progress import Progress, erase_bar, show_progress
 from isomer.system.steps import WRITING, advance
 
 
-class Terminal(io.StringIO):
-    def isatty(self) -> bool:
-        return True
-
-
 @pytest.fixture
-def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
-    now = [0.0]
-    monkeypatch.setattr("isomer.system.progress.LINE_INTERVAL", 10)
-    monkeypatch.setattr("isomer.system.progress.time.monotonic", lambda: now[0])
-    return now
+def clock() -> Clock:
+    set_limits(progress_line_seconds=10)
+    return stop_clock()
 
 
 def test_progress_prints_a_line_every_ten_seconds_without_a_terminal(
-    clock: list[float], capsys: pytest.CaptureFixture[str]
+    clock: Clock, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with Progress(100, "frame") as progress:
         for _ in range(100):
-            clock[0] += 0.25
+            clock.advance(0.25)
             progress.step()
     captured = capsys.readouterr()
     assert captured.err.splitlines() == [
@@ -39,18 +35,18 @@ def test_progress_prints_a_line_every_ten_seconds_without_a_terminal(
     assert captured.out == ""
 
 
-def test_progress_without_a_total_prints_the_count(clock: list[float], capsys: pytest.CaptureFixture[str]) -> None:
+def test_progress_without_a_total_prints_the_count(clock: Clock, capsys: pytest.CaptureFixture[str]) -> None:
     with Progress(None, "video") as progress:
-        clock[0] += 20
+        clock.advance(20)
         progress.step()
         progress.write("failed: broken.mp4")
     assert capsys.readouterr().err.splitlines() == ["isomer: 1 videos [00:20]", "isomer: failed: broken.mp4"]
 
 
-def test_bar_on_a_terminal_disappears_at_the_end(clock: list[float], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sys, "stderr", Terminal())
+def test_bar_on_a_terminal_disappears_at_the_end(clock: Clock) -> None:
+    use_standard_error(Terminal())
     with Progress(2, "frame") as progress:
-        clock[0] += 60
+        clock.advance(60)
         progress.step()
         progress.step()
     captured = sys.stderr.getvalue()  # type: ignore[attr-defined]
@@ -60,29 +56,25 @@ def test_bar_on_a_terminal_disappears_at_the_end(clock: list[float], monkeypatch
 
 
 @pytest.mark.parametrize("stream", [io.StringIO, Terminal, lambda: None])
-def test_hidden_progress_prints_nothing(stream: type, clock: list[float], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hidden_progress_prints_nothing(stream: type, clock: Clock) -> None:
     """Also without a standard error."""
-    monkeypatch.setattr(sys, "stderr", stream())
+    use_standard_error(stream())
     with Progress(5, "frame", shown=False) as progress:
-        clock[0] += 60
+        clock.advance(60)
         progress.step()
     assert sys.stderr is None or sys.stderr.getvalue() == ""  # type: ignore[attr-defined]
 
 
-def test_progress_works_with_a_closed_standard_error(
-    clock: list[float], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr(sys, "stderr", None)
+def test_progress_works_with_a_closed_standard_error(clock: Clock, capsys: pytest.CaptureFixture[str]) -> None:
+    use_standard_error(None)
     with Progress(5, "frame") as progress:
-        clock[0] += 60
+        clock.advance(60)
         progress.step()
         progress.write("failed")
     assert capsys.readouterr().out == ""
 
 
-def test_a_job_has_one_bar_that_goes_on_without_work_and_makes_room_for_warnings(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_a_job_has_one_bar_that_goes_on_without_work_and_makes_room_for_warnings() -> None:
     drawn = threading.Semaphore(0)
 
     class Watched(Terminal):
@@ -91,7 +83,7 @@ def test_a_job_has_one_bar_that_goes_on_without_work_and_makes_room_for_warnings
                 drawn.release()
             return super().write(text)
 
-    monkeypatch.setattr(sys, "stderr", Watched())
+    use_standard_error(Watched())
     with show_progress():
         with show_progress():
             advance(WRITING, 1, 4)

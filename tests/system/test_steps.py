@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
+from stand_ins.clocks import Clock, stop_clock
+from stand_ins.work import record_statuses
 
 from isomer import segment_video
 from isomer.media.convert import convert_masks
@@ -27,17 +29,15 @@ from isomer.system.steps import (
 TICK = 0.25
 
 
-def simulate(
-    job: JobProgress, events: list[tuple[float, JobStep, int]], clock: list[float]
-) -> list[tuple[float, Status]]:
+def simulate(job: JobProgress, events: list[tuple[float, JobStep, int]], clock: Clock) -> list[tuple[float, Status]]:
     """Report events, each at its time; return the true time left with the status at each tick."""
     events, statuses = sorted(events), []
     end = events[-1][0]
     while events:
-        while events and events[0][0] <= clock[0]:
+        while events and events[0][0] <= clock.now:
             job.advance(*events.pop(0)[1:])
-        statuses.append((end - clock[0], job.read_status()))
-        clock[0] += TICK
+        statuses.append((end - clock.now, job.read_status()))
+        clock.advance(TICK)
     return statuses
 
 
@@ -48,10 +48,8 @@ def bursts(step: JobStep, start: float, seconds: float, size: int, first: int = 
 
 
 @pytest.fixture
-def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
-    now = [0.0]
-    monkeypatch.setattr("isomer.system.steps.time.monotonic", lambda: now[0])
-    return now
+def clock() -> Clock:
+    return stop_clock()
 
 
 @pytest.fixture
@@ -73,7 +71,7 @@ def job() -> JobProgress:
     ],
     ids=["slow start", "bursts", "slow writing", "quick writing", "goes on"],
 )
-def test_the_time_left_is_near_the_truth_and_the_bar_only_rises(job: JobProgress, events: list, clock: list) -> None:
+def test_the_time_left_is_near_the_truth_and_the_bar_only_rises(job: JobProgress, events: list, clock: Clock) -> None:
     statuses = simulate(job, [(0, SEGMENTING, 0), *events], clock)
     ratios = [(status.seconds_left + 1) / (left + 1) for left, status in statuses if status.seconds_left]
     assert len(ratios) > 40
@@ -105,7 +103,7 @@ def test_a_short_sticker_of_a_long_video_counts_only_its_frames(statuses: list[S
     assert max(status.total for status in statuses if status.unit) < 10
 
 
-def test_a_video_of_unknown_length_has_a_speed_but_no_end(clock: list[float]) -> None:
+def test_a_video_of_unknown_length_has_a_speed_but_no_end(clock: Clock) -> None:
     _, status = simulate(JobProgress(), bursts(REFINING, 0, TICK, 1), clock)[-1]
     assert status == Status("drawing edges", None, "frame", 200, None, 4.0, None)
 
@@ -121,15 +119,10 @@ def test_the_set_up_of_a_first_run_is_named(job: JobProgress, tmp_path: Path) ->
 
 
 @pytest.fixture
-def statuses(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[Status]]:
+def statuses() -> Iterator[list[Status]]:
     """The status after each report of the work in a test."""
-    statuses, advance = [], JobProgress.advance
 
-    def record(job: JobProgress, *arguments: object) -> None:
-        advance(job, *arguments)
-        statuses.append(job.read_status())
-
-    monkeypatch.setattr(JobProgress, "advance", record)
+    statuses = record_statuses()
     with watch_job(lambda status: None):
         yield statuses
     assert get_job() is None

@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 import yaml
 from numpy.typing import NDArray
+from stand_ins.training import keep_allocator
 
 from isomer.datasets.synthetic.clip import SceneSource, write_sequence
 from isomer.datasets.synthetic.scene_sampler import SceneSampler
@@ -19,11 +20,8 @@ def texture(rng: np.random.Generator, height: int, width: int) -> NDArray[np.uin
 
 
 @pytest.fixture(autouse=True)
-def allocator_calls(monkeypatch: pytest.MonkeyPatch) -> list[None]:
-    """Replace the change of the allocator, which would affect all tests; the list has an entry for each call."""
-    calls: list[None] = []
-    monkeypatch.setattr("isomer.system.process_settings.keep_freed_memory", lambda: calls.append(None))
-    return calls
+def allocator_calls() -> list[None]:
+    return keep_allocator()
 
 
 @pytest.fixture(scope="session")

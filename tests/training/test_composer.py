@@ -7,8 +7,8 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from stand_ins.training import compose_only_pairs, compose_only_slides, surround_people_only_with
 
-from isomer.datasets.synthetic import composer
 from isomer.datasets.synthetic.animation import choose_moving, render_next_frame
 from isomer.datasets.synthetic.composer import compose, compose_still
 from isomer.datasets.synthetic.photographs import Photographs
@@ -35,13 +35,12 @@ def photographs(tmp_path: Path) -> Photographs:
     return Photographs(SceneSampler([tmp_path / "people"], [tmp_path / "walls"], [1]), ["person"])
 
 
-def render_pairs(photographs, monkeypatch, name):
+def render_pairs(photographs, name):
     """Yield frames with their masks, without and with one kind of thing around the person."""
     for seed in range(20):
         pair = []
-        for fraction in 0, 1:
-            for other in "_HELD", "_TOUCHED", "_FOREGROUND", "_NAME_BAR", "_PETTED", "_OVERGROWN":
-                monkeypatch.setattr(composer, other, fraction * (other == name))
+        for kind in None, name:
+            surround_people_only_with(kind)
             frame, labels = compose_still(photographs, np.random.default_rng(seed), SIZE).render()
             pair += [frame.astype(int), labels > 0]
         yield pair
@@ -54,9 +53,9 @@ def test_a_hand_is_found_and_a_face_is_none(skin) -> None:
     assert 60 <= y < 70
 
 
-def test_a_held_thing_is_in_the_mask_and_joins_the_body(photographs, monkeypatch) -> None:
+def test_a_held_thing_is_in_the_mask_and_joins_the_body(photographs) -> None:
     growths = []
-    for plain, body, frame, mask in render_pairs(photographs, monkeypatch, "_HELD"):
+    for plain, body, frame, mask in render_pairs(photographs, "held"):
         is_changed = np.abs(frame - plain).max(2) > 40
         assert not (is_changed & (cv2.dilate(mask.view(np.uint8), np.ones((5, 5), np.uint8)) == 0)).any()
         assert mask[body].all()
@@ -64,9 +63,9 @@ def test_a_held_thing_is_in_the_mask_and_joins_the_body(photographs, monkeypatch
     assert np.median(growths) > 20
 
 
-def test_some_held_things_are_large_and_the_fingers_stay_in_front(photographs, monkeypatch) -> None:
+def test_some_held_things_are_large_and_the_fingers_stay_in_front(photographs) -> None:
     sizes = []
-    for plain, body, frame, _ in render_pairs(photographs, monkeypatch, "_HELD"):
+    for plain, body, frame, _ in render_pairs(photographs, "held"):
         is_changed = np.abs(frame - plain).max(2) > 10
         is_skin = cv2.erode((plain == SKIN).all(2).view(np.uint8), np.ones((3, 3))) > 0
         for x, y in np.int32(find_hands(plain.astype(np.uint8), body * np.uint8(255))):
@@ -75,10 +74,10 @@ def test_some_held_things_are_large_and_the_fingers_stay_in_front(photographs, m
     assert max(sizes) > 0.3
 
 
-@pytest.mark.parametrize(("name", "covers_body"), [("_TOUCHED", False), ("_NAME_BAR", True)])
-def test_things_behind_a_body_and_a_name_bar_leave_its_mask_alone(photographs, monkeypatch, name, covers_body) -> None:
+@pytest.mark.parametrize(("name", "covers_body"), [("touched", False), ("name bar", True)])
+def test_things_behind_a_body_and_a_name_bar_leave_its_mask_alone(photographs, name, covers_body) -> None:
     inside, outside = [], []
-    for plain, body, frame, mask in render_pairs(photographs, monkeypatch, name):
+    for plain, body, frame, mask in render_pairs(photographs, name):
         assert np.array_equal(mask, body)
         is_changed, core = (
             np.abs(frame - plain).max(2) > 20,
@@ -90,9 +89,9 @@ def test_things_behind_a_body_and_a_name_bar_leave_its_mask_alone(photographs, m
     assert np.mean(inside) > 0.7 if covers_body else not any(inside)
 
 
-@pytest.mark.parametrize("name", ["_PETTED", "_OVERGROWN"])
+@pytest.mark.parametrize("name", ["petted", "overgrown"])
 def test_what_reaches_in_from_outside_hides_a_part_of_an_animal_and_is_not_in_its_mask(
-    photographs, tmp_path, monkeypatch, name
+    photographs, tmp_path, name
 ) -> None:
     image, mask = draw_person()
     image[60:70, 84:104] = SKIN  # a bare arm
@@ -103,7 +102,7 @@ def test_what_reaches_in_from_outside_hides_a_part_of_an_animal_and_is_not_in_it
     write_image(tmp_path / "cats/masks/a.png", mask)
     sampler = SceneSampler([tmp_path / "cats", tmp_path / "people"], [tmp_path / "walls"], [1, 1e-9])
     hidden = []
-    for plain, body, frame, mask in render_pairs(Photographs(sampler, ["cat", "person"]), monkeypatch, name):
+    for plain, body, frame, mask in render_pairs(Photographs(sampler, ["cat", "person"]), name):
         assert not (mask & ~body).any()
         is_covered = np.abs(frame - plain).max(2) > 130
         assert not (cv2.erode(is_covered.view(np.uint8), np.ones((3, 3))) & mask).any()
@@ -129,8 +128,8 @@ def test_the_shadow_between_two_wheels_moves_with_the_car_and_is_not_in_its_mask
     assert 0.15 < np.mean(is_dark) < 0.8
 
 
-def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs, monkeypatch) -> None:
-    monkeypatch.setattr(composer, "_SLIDES", 1)
+def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs) -> None:
+    compose_only_slides()
     for seed in range(10):
         rng = np.random.default_rng(seed)
         slide = compose(photographs, rng, (192, 128))
@@ -143,8 +142,8 @@ def test_on_a_slide_only_the_speaker_is_an_object_and_moves(photographs, monkeyp
         assert not is_changed[~is_near].any()
 
 
-def test_a_companion_is_a_second_object_that_mostly_moves_with_the_leading_one(photographs, monkeypatch) -> None:
-    monkeypatch.setattr(composer, "_ACCOMPANIED", 1)
+def test_a_companion_is_a_second_object_that_mostly_moves_with_the_leading_one(photographs) -> None:
+    compose_only_pairs()
     pairs = [compose(photographs, np.random.default_rng(seed), SIZE) for seed in range(12)]
     pairs = [pair for pair in pairs if pair.companion is not None]
     assert np.mean([pair.companion + 1 in pair.render()[1] for pair in pairs]) > 0.7

@@ -8,6 +8,9 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from stand_ins.networks import forbid_sam_encoder, use_detector
+from stand_ins.training import use_labeller
+from stand_ins.work import forbid_work
 
 from isomer.datasets.label_table import read_label_table
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -18,7 +21,6 @@ from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.media.images.files import write_image
 from isomer.recipes import label_clips
-from isomer.recipes.labels import labeller
 from isomer.recipes.labels.labeller import Label, Labeller, close_holes, join, remove_specks
 from isomer.recipes.labels.review import parse_correction, read_review
 from isomer.recipes.labels.subject import (
@@ -31,7 +33,6 @@ from isomer.recipes.labels.subject import (
 from isomer.recipes.labels.teacher import Teacher
 from isomer.runtime.networks.detector import Detection
 from isomer.runtime.networks.dinov2 import Dinov2
-from isomer.runtime.networks.sam2 import Sam2
 
 
 def detect(name: str, left: int, top: int, right: int, bottom: int) -> DetectedThing:
@@ -89,7 +90,7 @@ def test_pictures_become_cutouts_in_several_runs(tmp_path: Path, monkeypatch: py
         monkeypatch.setattr("sys.argv", ["label_clips", str(tmp_path / "pictures"), str(tmp_path / "out"), *options])
         label_clips.main()
 
-    monkeypatch.setattr(label_clips, "Labeller", lambda teacher: label)
+    use_labeller(label)
     mask = detect("cat", 10, 20, 50, 60).area * np.uint8(255)
     for name in "animal_a", "animal_b", "animal_c", "thing_d":
         write_image(tmp_path / "pictures" / f"{name}.png", np.dstack([mask] * 3))
@@ -135,23 +136,19 @@ def test_specks_go_and_holes_are_closed_only_on_request() -> None:
 
 
 @pytest.mark.slow
-def test_a_review_adds_and_removes_things_without_encoding_again(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_review_adds_and_removes_things_without_encoding_again(tmp_path: Path) -> None:
     regions = np.zeros((200, 200), np.uint8)
     cv2.rectangle(regions, (60, 30), (130, 190), 1, -1)
     cv2.circle(regions, (140, 100), 20, 2, -1)
     cv2.circle(regions, (30, 150), 16, 3, -1)
     image = np.uint8([(200, 200, 200), (30, 40, 160), (220, 40, 30), (30, 150, 40)])[regions]
     boxes = {"person": (0.3, 0.15, 0.35, 0.8), "cup": (0.6, 0.4, 0.2, 0.2)}
-    monkeypatch.setattr(
-        labeller, "Detector", lambda: lambda _: [Detection(box, {name: 0.99}) for name, box in boxes.items()]
-    )
+    use_detector(lambda _: [Detection(box, {name: 0.99}) for name, box in boxes.items()])
     label = Labeller(Teacher(tmp_path))
     first = label("person", [image])
     assert first.things == ["person", "cup"]
     assert iou(first.masks[0], np.isin(regions, (1, 2))) > 0.95
-    monkeypatch.setattr(Sam2, "encode", None)
+    forbid_sam_encoder()
     assert iou(label("person", [image], ["-72,50", "15,75"]).masks[0], np.isin(regions, (1, 3))) > 0.93
     assert iou(label("person", [image], ["=", "60,40,80,60"]).masks[0], regions == 2) > 0.9
 
@@ -161,13 +158,13 @@ def test_missing_images_are_copied_again_without_labelling(tmp_path: Path, monke
     write_image(sources / "animal_picture.png", scene.render(0)[0])
     write_clip(SceneSource(scene, 8), sources / "animal_clip.mp4")
     monkeypatch.setattr("sys.argv", ["label_clips", str(sources), str(out)])
-    monkeypatch.setattr(label_clips, "Labeller", lambda _: lambda *_: Label({2: scene.render(2)[1] > 0}, ["cat"]))
+    use_labeller(lambda *_: Label({2: scene.render(2)[1] > 0}, ["cat"]))
     label_clips.main()
     files = {file: file.read_bytes() for file in out.rglob("*.*") if file.is_file()}
     assert sorted(int(file.stem) for file in out.glob("animal_clip/frames/*")) == [2, 3, 4, 5, 6]
 
     for folder in "images", "animal_clip/frames":
         shutil.rmtree(out / folder)
-    monkeypatch.setattr(label_clips, "Labeller", None)
+    forbid_work("labelling")
     label_clips.main()
     assert {file: file.read_bytes() for file in out.rglob("*.*") if file.is_file()} == files

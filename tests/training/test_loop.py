@@ -15,6 +15,8 @@ import torch.distributed as dist
 from hypothesis import given
 from hypothesis import strategies as st
 from lightning_fabric import Fabric
+from stand_ins import temporarily
+from stand_ins.training import after_each_step, freeze_batch_norm, record_logit_types, spoil_loss
 from tensorboard.backend.event_processing.event_accumulator import EventAccumulator
 from torch import nn
 
@@ -30,7 +32,6 @@ from isomer.training.build import MicroBatches, build_model, build_optimizer, bu
 from isomer.training.checkpoint import Checkpoint, read_state
 from isomer.training.config import OptimizerConfig, TrainConfig, load_config
 from isomer.training.ema import MovingAverage
-from isomer.training.log import Log
 from isomer.training.loop import train
 from isomer.training.samples import collate
 from isomer.training.validation import Validator, normalize
@@ -85,16 +86,9 @@ def test_a_frozen_part_may_be_a_pattern_or_one_encoder(config_file: Path) -> Non
 
 
 @pytest.mark.slow
-def test_mixed_precision_works_on_one_device(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    types = set()
-    forward = Isomer.forward_with_heat_maps
+def test_mixed_precision_works_on_one_device(config_file: Path) -> None:
 
-    def record_type(self: Isomer, *images: torch.Tensor) -> tuple[torch.Tensor, list[torch.Tensor]]:
-        logits, heat_maps = forward(self, *images)
-        types.add(logits.dtype)
-        return logits, heat_maps
-
-    monkeypatch.setattr(Isomer, "forward_with_heat_maps", record_type)
+    types = record_logit_types()
     overrides = ["hardware.accelerator=cpu", "hardware.precision=bf16-mixed", "optimizer.steps=1", "data.workers=0"]
     assert train(load_config(config_file, overrides))
     assert types == {torch.bfloat16}
@@ -115,32 +109,30 @@ class Killed(BaseException):
     """Simulates the end of the process; nothing in the loop catches it."""
 
 
-def train_until_killed(config: TrainConfig, step: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def train_until_killed(config: TrainConfig, step: int) -> None:
     """Start a run that ends in a step, before its checkpoint."""
-    original_step = Log.step
 
-    def die(self: Log, current_step: int, *arguments: object) -> None:
-        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+    def die(current_step: int) -> None:
         if current_step == step:
             raise Killed
 
-    with monkeypatch.context() as patch:
-        patch.setattr(Log, "step", die)
+    with temporarily():
+        after_each_step(die)
         with pytest.raises(Killed):
             train(config)
 
 
 @pytest.mark.slow
-def test_killed_run_resumes_exactly(config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_killed_run_resumes_exactly(config_file: Path, tmp_path: Path) -> None:
     """It is killed before its first checkpoint and after it. MiT-B0 has drop path, so random numbers matter too."""
     options = ["model.encoder=mit_b0", "optimizer.batch=2"]
     reference_config = load_config(config_file, [*options, f"output={tmp_path / 'whole'}"])
     assert train(reference_config)
 
     config = load_config(config_file, [*options, "save_every=2"])
-    train_until_killed(config, 1, monkeypatch)
+    train_until_killed(config, 1)
     assert not (config.output / "last.pt").exists()
-    train_until_killed(config, 3, monkeypatch)
+    train_until_killed(config, 3)
     assert train(config, resume=True)
     assert read_weights(config.output) == read_weights(reference_config.output)
     assert read_scalars(config.output) == read_scalars(reference_config.output)
@@ -152,14 +144,14 @@ TRAPEZOID_OPTIONS = ["optimizer.batch=2", "optimizer.schedule=trapezoid", "optim
 @pytest.mark.parametrize(("saved", "steps", "decay"), [(3, 6, 2), (1, 3, 2), (3, 4, 1), (1, 5, 4)])
 @pytest.mark.slow
 def test_number_of_steps_can_change_before_the_decay(
-    config_file: Path, saved: int, steps: int, decay: int, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    config_file: Path, saved: int, steps: int, decay: int, tmp_path: Path
 ) -> None:
     """The weights are the same as with this number from the start, including the steps with `finish_sizes`."""
     changed = [*TRAPEZOID_OPTIONS, f"optimizer.steps={steps}", f"optimizer.decay={decay}"]
     reference_config = load_config(config_file, [*changed, f"output={tmp_path / 'whole'}"])
     assert train(reference_config)
     first = load_config(config_file, [*TRAPEZOID_OPTIONS, "optimizer.steps=5", f"save_every={saved}"])
-    train_until_killed(first, saved, monkeypatch)
+    train_until_killed(first, saved)
     assert train(load_config(config_file, changed), resume=True)
     assert read_weights(first.output) == read_weights(reference_config.output)
     assert read_scalars(first.output) == read_scalars(reference_config.output)
@@ -185,20 +177,18 @@ def test_number_of_steps_cannot_change_after_the_decay(config_file: Path, capsys
 
 @pytest.mark.slow
 def test_run_resumes_exactly_after_ctrl_c(
-    config_file: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    config_file: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     options = ["optimizer.batch=2", "data.workers=1"]
     assert main(["train", str(config_file), f"output={tmp_path / 'whole'}", *options]) == 0
-    original_step = Log.step
 
-    def interrupt(self: Log, current_step: int, *arguments: object) -> None:
-        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+    def interrupt(current_step: int) -> None:
         if current_step == 0:
             os.kill(os.getpid(), signal.SIGINT)
 
     handler = signal.getsignal(signal.SIGINT)
-    with monkeypatch.context() as patch:
-        patch.setattr(Log, "step", interrupt)
+    with temporarily():
+        after_each_step(interrupt)
         assert main(["train", str(config_file), *options]) == 130
     assert signal.getsignal(signal.SIGINT) is handler
     assert "--resume" in capsys.readouterr().out
@@ -240,16 +230,10 @@ print(faults(), faults())
 
 
 @pytest.mark.slow
-def test_infinite_loss_stops_and_lists_the_images(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_infinite_loss_stops_and_lists_the_images(config_file: Path) -> None:
     config = load_config(config_file, ["save_every=2"])
-    original_losses = loop._losses
-    calls = []
 
-    def return_nan(*arguments: object) -> torch.Tensor:
-        calls.append(1)
-        return original_losses(*arguments) * (float("nan") if len(calls) == 3 else 1)  # type: ignore[arg-type]
-
-    monkeypatch.setattr(loop, "_losses", return_nan)
+    spoil_loss(step=2)
     with pytest.raises(InputError, match=r"not_finite_0\.json: .*step 2"):
         train(config)
     report = json.loads((config.output / "not_finite_0.json").read_text())
@@ -316,20 +300,17 @@ def test_changed_validation_resets_the_best_score(config_file: Path, tmp_path: P
 
 
 @pytest.mark.slow
-def test_output_folder_is_locked(
-    config_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_output_folder_is_locked(config_file: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "run").mkdir()
     (tmp_path / "run" / ".isomer-lock").touch()  # left by a process that was killed
-    original_step, codes = Log.step, []
+    codes = []
 
-    def step(self: Log, current_step: int, *arguments: object) -> None:
-        original_step(self, current_step, *arguments)  # type: ignore[arg-type]
+    def start_second_run(current_step: int) -> None:
         if current_step < 2 and len(codes) == current_step:  # before and after the first checkpoint
             codes.append(-1)
             codes[current_step] = main(["train", str(config_file), *current_step * ["--resume"]])
 
-    monkeypatch.setattr(Log, "step", step)
+    after_each_step(start_second_run)
     assert main(["train", str(config_file), "save_every=1", "optimizer.steps=2"]) == 0
     assert codes == [2, 2]
     assert (
@@ -432,9 +413,9 @@ def test_two_processes_equal_one_with_twice_the_batch(config_file: Path, tmp_pat
 
 
 @pytest.mark.slow
-def test_gradient_accumulation_equals_one_pass(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_gradient_accumulation_equals_one_pass(config_file: Path) -> None:
     """Batch norm is fixed, because its statistics differ between the passes."""
-    monkeypatch.setattr(nn.BatchNorm2d, "train", lambda self, mode=True: nn.Module.train(self, False))
+    freeze_batch_norm()
     norms = {}
     for passes in (1, 4):
         config = load_config(

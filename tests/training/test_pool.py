@@ -12,11 +12,12 @@ import pytest
 import torch
 from numpy.typing import NDArray
 from safetensors.torch import load_file
+from stand_ins.limits import set_limits
+from stand_ins.work import forbid_work
 
 from isomer.datasets.synthetic.animation import render_next_frame, select_main_objects
 from isomer.datasets.synthetic.composition import Composition, Kind, Sprite
 from isomer.errors import InputError
-from isomer.training import features
 from isomer.training.build import build_samples
 from isomer.training.config import load_config
 from isomer.training.loop import train
@@ -90,17 +91,14 @@ def test_frames_recur_with_other_motions_and_masks(config_file: Path) -> None:
     assert np.array_equal(build_samples(config)[199].flow, sample.flow)
 
 
-def test_late_samples_use_only_recent_frames(config_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.training.pool._FIRST_FRAMES", 2)
-    monkeypatch.setattr("isomer.training.pool._MAX_FRAMES", 3)
+def test_late_samples_use_only_recent_frames(config_file: Path) -> None:
+    set_limits(first_pool_frames=2, max_pool_frames=3)
     samples = build_samples(load_config(config_file, POOL))
     assert 1 < len({samples[index].frame.tobytes() for index in range(80_000, 80_024)}) <= 2 + 3 + 24 // 8
 
 
 @pytest.mark.heavy
-def test_features_are_cached_and_a_damaged_file_is_replaced(
-    config_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_features_are_cached_and_a_damaged_file_is_replaced(config_file: Path, tmp_path: Path) -> None:
     samples = build_samples(load_config(config_file, [*POOL, "model.encoder=dinov2", f"data.cache={tmp_path}/cache"]))
     expected = collate([samples[0]]).features
     assert expected is not None
@@ -108,7 +106,7 @@ def test_features_are_cached_and_a_damaged_file_is_replaced(
     (file,) = (tmp_path / "cache").rglob("*.npy")
     file.write_bytes(file.read_bytes()[:500])
     assert torch.equal(pickle.loads(pickle.dumps(collate([samples[0]]))).features, expected)
-    monkeypatch.setattr(features, "_load_dinov2", None)
+    forbid_work("computing features for training")
     assert np.array_equal(np.asarray(samples[0].features), expected[0])
 
 

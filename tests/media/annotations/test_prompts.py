@@ -25,20 +25,20 @@ COUNT, WIDTH, HEIGHT = 60, 97, 64
 REGIONS = arrays(np.uint8, array_shapes(min_dims=2, max_dims=2, max_side=9), elements=st.integers(0, 1))
 
 
-def scene(index: int) -> NDArray[np.uint8]:
-    """A disc that comes in from the left and grows until frame 40, then shrinks, and a box that frame 30 alone has."""
+def scene(index: int, box_frame: int = 30) -> NDArray[np.uint8]:
+    """A disc that comes in from the left and grows until frame 40, then shrinks, and a box that one frame alone has."""
     labels = np.zeros((HEIGHT, WIDTH), np.uint8)
     cv2.circle(labels, (index, 30), 10 + min(index, 80 - index) // 4, 7, -1)
-    if index == 30:
+    if index == box_frame:
         labels[40:60, 70:90] = 2
     return labels
 
 
-def write_prompts(folder: Path, probability: float = 0.9) -> dict:
+def write_prompts(folder: Path, probability: float = 0.9, box_frame: int = 30) -> dict:
     source = open_frames(encode(folder / "clip.mkv", moving_images(COUNT, WIDTH, HEIGHT), codec="ffv1", options={}))
     with open_output(OUTPUT_FORMATS["prompts"], folder / "clip_prompts.json", source) as writer:
         for frame in source:
-            labels = scene(frame.index)
+            labels = scene(frame.index, box_frame)
             writer.write(SegmentedFrame.from_frame(frame, np.where(labels > 0, np.float32(probability), 0), labels))
     return json.loads(writer.path.read_text())
 
@@ -55,13 +55,10 @@ def test_an_object_has_prompts_in_its_best_frame_and_every_24th(tmp_path: Path) 
         assert (prompt["name"], prompt["time"]) == (f"{prompt['frame']:05d}", pytest.approx(prompt["frame"] / 25))
 
 
-def test_a_best_frame_on_the_interval_has_one_prompt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.media.annotations.prompts._INTERVAL", 10)
-    entries = [
-        (prompt["frame"], prompt["object"], prompt["is_clearest"]) for prompt in write_prompts(tmp_path)["prompts"]
-    ]
-    assert [entry for entry in entries if entry[0] == 30] == [(30, 2, True), (30, 7, False)]
-    assert [entry for entry in entries if entry[0] == 40] == [(40, 7, True)]
+def test_a_best_frame_on_the_interval_has_one_prompt(tmp_path: Path) -> None:
+    prompts = write_prompts(tmp_path, box_frame=24)["prompts"]
+    entries = [(prompt["object"], prompt["is_clearest"]) for prompt in prompts if prompt["frame"] == 24]
+    assert entries == [(2, True), (7, False)]
 
 
 def test_boxes_points_and_masks_are_of_the_object(tmp_path: Path) -> None:

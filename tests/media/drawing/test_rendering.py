@@ -5,6 +5,7 @@ import numpy as np
 import pytest
 from edge_scene import KINDS, draw_edge_scene
 from numpy.typing import NDArray
+from stand_ins.limits import set_limits
 
 from isomer.media import Frame, RenderOptions, SegmentedFrame
 from isomer.media.drawing import rendering
@@ -127,12 +128,12 @@ def test_foreground_colors_match_at_8_and_16_bits() -> None:
     np.testing.assert_allclose(foreground16 / 257, cut_out([image], alpha8)[0], atol=1)
 
 
-def test_a_smaller_grid_for_large_frames_adds_little_error(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_smaller_grid_for_large_frames_adds_little_error() -> None:
     image, alpha, colors = draw_edge_scene(np.random.default_rng(2), "defocus", (640, 360)).expose(2)
     alpha8 = np.rint(255 * alpha).astype(np.uint8)
     is_mixed = (alpha > 0.1) & (alpha < 0.9)
     full_estimate = cut_out([image], alpha8)[0].astype(float)
-    monkeypatch.setattr("isomer.media.drawing.foreground._CELLS", 2_000)
+    set_limits(edge_color_cells=2_000)
     reduced_estimate = cut_out([image], alpha8)[0].astype(float)
     assert np.abs(reduced_estimate - colors)[is_mixed].mean() < 1.3 * np.abs(full_estimate - colors)[is_mixed].mean()
 

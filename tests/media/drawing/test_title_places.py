@@ -8,12 +8,12 @@ import cv2
 import numpy as np
 import pytest
 from PIL import Image
+from stand_ins.limits import set_limits
 
 from isomer.errors import ArgumentWarning
 from isomer.media.convert import convert_masks
 from isomer.media.drawing.titles.title import Title
 from isomer.media.reading.source import open_frames
-from isomer.media.writing import title_pass
 from isomer.options.layer_options import LayerOptions
 
 ROWS, COLUMNS = np.mgrid[:90, :160]
@@ -37,10 +37,8 @@ def convert(*formats: str, **options: object) -> list[np.ndarray]:
 
 
 @pytest.mark.parametrize("max_samples", [256, 3])
-def test_every_letter_can_be_read_in_every_frame_and_some_are_behind_the_object(
-    max_samples: int, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(title_pass, "_MAX_SAMPLES", max_samples)
+def test_every_letter_can_be_read_in_every_frame_and_some_are_behind_the_object(max_samples: int) -> None:
+    set_limits(frames_that_place_a_title=max_samples)
     [images] = convert("composites", title="HEH HEH HEH HEH", title_color="red")
     is_red = images[..., 0] - images[..., 1] > 127
     count, letters = cv2.connectedComponents(is_red[-1].view(np.uint8))

@@ -6,7 +6,6 @@ import io
 import subprocess
 import sys
 from pathlib import Path
-from types import SimpleNamespace
 
 import cv2
 import numpy as np
@@ -17,9 +16,10 @@ from fontTools.ttLib import TTCollection, TTFont, newTable
 from fontTools.ttLib.tables import sbixGlyph, sbixStrike
 from fontTools.ttLib.tables.TupleVariation import TupleVariation
 from PIL import Image
+from stand_ins.machines import install_only_fonts_of, pretend_fonts_of_macos
+from stand_ins.packages import uninstall
 
 from isomer.errors import ArgumentError
-from isomer.media.drawing.titles import block
 from isomer.media.drawing.titles.bidi import find_levels, is_right_to_left, order_visually
 from isomer.media.drawing.titles.block import open_lettering
 from isomer.media.drawing.titles.lines import Paragraph, TextLine
@@ -54,11 +54,11 @@ def build_font(family: str, widths: dict[str, int], style: str = "Regular", weig
 
 
 @pytest.fixture
-def installed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def installed(tmp_path: Path) -> Path:
     """Return the only folder of installed fonts; it has a collection, a variable font and a damaged file."""
     folder = tmp_path / "Schriften für Titel"
     folder.mkdir()
-    monkeypatch.setattr(fonts, "list_font_folders", lambda: [folder])
+    install_only_fonts_of(folder)
     collection = TTCollection()
     collection.fonts = [
         build_font("Bars", {"A": 100, "猫": 100, "א": 100, "ב": 100}).font,
@@ -224,9 +224,9 @@ def test_lines_break_where_the_script_allows_it(text: str, width: int, lines: li
     assert [line.text for line in Paragraph(text, lambda line: len(line.text)).wrap(width)] == lines
 
 
-def test_without_harfbuzz_simple_text_is_drawn(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_harfbuzz_simple_text_is_drawn() -> None:
     expected = find_widths(draw("HI ❤ IH"))
-    monkeypatch.setattr(block, "has_harfbuzz", lambda: False)
+    uninstall("uharfbuzz")
     assert find_widths(draw("HI ❤️ IH")) == pytest.approx(expected, abs=2)
     with pytest.raises(ArgumentError, match="א needs uharfbuzz"):
         draw("א")
@@ -238,10 +238,9 @@ def test_a_run_without_a_title_imports_no_library_for_text() -> None:
 
 
 @pytest.mark.parametrize("folder", ["AssetsV2/com_apple_MobileAsset_Font7", "AssetsV2/com_apple_MobileAsset_Font8"])
-def test_the_fonts_that_macos_downloads_are_found(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_fonts_that_macos_downloads_are_found(folder: str, tmp_path: Path) -> None:
     path = tmp_path / folder / "3419f2a4.asset/AssetData/PingFang.ttc"
     path.parent.mkdir(parents=True)
     build_font("PingFang Test", {"猫": 100}).save(path)
-    monkeypatch.setattr(fonts, "_MACOS_SYSTEM", tmp_path)
-    monkeypatch.setattr(fonts, "sys", SimpleNamespace(platform="darwin"))
+    pretend_fonts_of_macos(tmp_path)
     assert fonts.find_face("PingFang Test").path == path

@@ -16,6 +16,7 @@ from barred_frames import (
     with_bars,
     with_blurred_bars,
 )
+from stand_ins.work import forbid_work
 
 from isomer.cli.main import main
 from isomer.errors import ArgumentWarning
@@ -249,9 +250,9 @@ def test_the_flag_may_be_repeated(tmp_path):
         ("top", "must be X,Y,W,H"),
     ],
 )
-def test_a_bad_box_gets_one_line_before_any_work(box, problem, tmp_path, capsys, color_network, monkeypatch):
+def test_a_bad_box_gets_one_line_before_any_work(box, problem, tmp_path, capsys, color_network):
     paths = write_video(tmp_path, [scene()] * 2)
-    monkeypatch.setattr("isomer.pipeline.stream.VideoLoop", None)
+    forbid_work("segmenting")
     assert main([str(paths["video"]), "--untouched", box, "--background", "blur", "-o", str(tmp_path / "a.mp4")]) == 2
     [line] = capsys.readouterr().err.splitlines()
     assert f"--untouched {box}: {problem}" in line

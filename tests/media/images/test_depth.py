@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from fractions import Fraction
 from pathlib import Path
 from typing import NamedTuple
@@ -15,6 +14,8 @@ from encoded_videos import encode, moving_images, quadrants
 from numpy.typing import NDArray
 from PIL import Image
 from real_videos import with_filter
+from stand_ins.networks import keep_edge_colors
+from stand_ins.packages import ask_for_hevc_encoder
 from test_color import HLG, PQ, TO_BT2020, hdr_code
 
 from isomer import segment_video
@@ -161,11 +162,9 @@ def test_16_bit_cutouts_keep_every_bit_and_the_color_tags(
 
 @pytest.mark.parametrize("transfer", [PQ, HLG, SDR_WIDE])
 @pytest.mark.parametrize("size", [(96, 64), (33, 17)])
-def test_exr_stores_linear_light(
-    tmp_path: Path, transfer: int, size: tuple[int, int], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_exr_stores_linear_light(tmp_path: Path, transfer: int, size: tuple[int, int]) -> None:
     """As FFmpeg reads it: linear, of BT.709, premultiplied."""
-    monkeypatch.setattr("isomer.media.drawing.rendering.cut_out", keep_colors)
+    keep_edge_colors()
     image = cv2.resize(sdr_scene(), size)
     video = write_video(tmp_path / "a.mkv", [to_bt2020(image, transfer)] * 2, (9, transfer, 9), pixel_format="gbrp16le")
     path = write("exr", video, 0.6) / "00000.exr"
@@ -181,11 +180,6 @@ def test_exr_stores_linear_light(
     assert np.abs(actual[..., :3] - expected).max() < 0.02
 
 
-def keep_colors(image: list[NDArray[np.uint16]], alpha: NDArray[np.uint8]) -> list[NDArray[np.uint16]]:
-    """Return the colors of the image as those of the object, not estimated ones."""
-    return image
-
-
 PARTIAL_ALPHA = 178
 """8-bit alpha at a probability of 0.6: see `isomer.media.drawing.rendering.render_matte`."""
 
@@ -193,10 +187,10 @@ PARTIAL_ALPHA = 178
 @pytest.mark.parametrize("premultiplied", [False, True])
 @pytest.mark.parametrize("size", [(96, 64), (33, 17)])
 def test_tiff_keeps_every_bit_and_tags_its_alpha_mode(
-    tmp_path: Path, size: tuple[int, int], premultiplied: bool, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, size: tuple[int, int], premultiplied: bool
 ) -> None:
     """As OpenCV, FFmpeg and Pillow read it."""
-    monkeypatch.setattr("isomer.media.drawing.rendering.cut_out", keep_colors)
+    keep_edge_colors()
     video = write_video(tmp_path / "a.mkv", [cv2.resize(to_bt2020(sdr_scene(), PQ), size)] * 2, (9, PQ, 9))
     path = write("tiff", video, 0.6, premultiplied=premultiplied) / "00001.tiff"
     rgba = cv2.cvtColor(cv2.imread(str(path), cv2.IMREAD_UNCHANGED), cv2.COLOR_BGRA2RGBA)
@@ -224,8 +218,8 @@ def test_tiff_stores_8_bit_images_and_the_pixel_aspect(tmp_path: Path) -> None:
         assert Fraction(float(y_resolution)) / Fraction(float(x_resolution)) == Fraction(4, 3)
 
 
-def test_prores_is_premultiplied_on_request(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.media.drawing.rendering.cut_out", keep_colors)
+def test_prores_is_premultiplied_on_request(tmp_path: Path) -> None:
+    keep_edge_colors()
     video = write_video(tmp_path / "a.mkv", [cv2.resize(to_bt2020(sdr_scene(), PQ), (192, 128))] * 2, (9, PQ, 9))
     straight = decode_first_frame(write("prores", video, 0.6)).code
     multiplied = decode_first_frame(write("prores", video, 0.6, premultiplied=True)).code
@@ -304,11 +298,10 @@ def test_hevc_has_the_format_and_tag_that_apple_players_need(tmp_path: Path) -> 
         assert len(list(file.decode(video=0))) == 5
 
 
-def test_a_missing_encoder_is_reported(clip: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_encoder_is_reported(clip: Path) -> None:
     from isomer.errors import InputError
-    from isomer.media.writing import video
 
-    monkeypatch.setitem(video.open_hevc.keywords, "encoding", replace(video._HEVC, codec="libx999"))
+    ask_for_hevc_encoder("libx999")
     with (
         pytest.raises(InputError, match=r"a\.mp4: PyAV's FFmpeg has no encoder libx999 here; install PyAV's own wheel"),
         open_output(OUTPUT_FORMATS["hevc"], clip.with_name("a.mp4"), open_frames(clip)),

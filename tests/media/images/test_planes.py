@@ -11,6 +11,7 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import ColorBackend
+from stand_ins.work import forbid_work
 
 from isomer import Segmenter, segment_video
 from isomer.media import OUTPUT_FORMATS, Frame, RenderOptions, SegmentedFrame, open_frames, open_output
@@ -19,7 +20,6 @@ from isomer.media.drawing.rendering import render_planes
 from isomer.media.images.color import RGBConverter
 from isomer.media.images.decoded import RGBImage, YUVImage
 from isomer.media.images.yuv import Coding, to_planes
-from isomer.media.matte import Matte
 from isomer.media.reading.geometry import Cropping, FrameGeometry
 
 WIDTH, HEIGHT = 134, 90
@@ -91,14 +91,11 @@ def test_outputs_in_planes_show_what_those_in_rgb_do(name: str, coding: Coding, 
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("output", ["overlay.mp4", "composite.mp4", "cutout.webm"])
-def test_the_usual_outputs_need_neither_rgb_nor_a_float_map_of_the_frame(
-    output: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_usual_outputs_need_neither_rgb_nor_a_float_map_of_the_frame(output: str, tmp_path: Path) -> None:
     clip = write_video(
         tmp_path / "clip.mp4", image=np.where(ALPHA[..., None] > 127, np.uint8([200, 0, 0]), SCENE[..., :1])
     )
-    for lazy in (YUVImage, Matte):
-        monkeypatch.setattr(lazy, "compute", None)
+    forbid_work("converting a frame to RGB", "converting a matte to floats")
     options = {
         "formats": [output.partition(".")[0]],
         "backend": ColorBackend(),

@@ -13,6 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
 from numpy.typing import NDArray
+from stand_ins.packages import inflate_png_with
 
 from isomer.errors import InputError
 from isomer.media.images import png
@@ -22,8 +23,8 @@ INFLATERS: list[ModuleType] = list({id(module): module for module in (zlib, png.
 
 
 @pytest.fixture(autouse=True, params=INFLATERS, ids=[module.__name__ for module in INFLATERS])
-def inflater(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(png, "_zlib", request.param)
+def inflater(request: pytest.FixtureRequest) -> None:
+    inflate_png_with(request.param)
 
 
 def predictor(kind: int, left: int, up: int, corner: int) -> int:

@@ -1,6 +1,5 @@
 from __future__ import annotations
 
-import errno
 import os
 import struct
 import subprocess
@@ -14,6 +13,7 @@ import av
 import numpy as np
 import pytest
 from encoded_videos import assert_close, encode, encode_size_change, moving_images, quadrants
+from stand_ins.disks import refuse_listing
 
 from isomer.errors import InputError
 from isomer.media import DamagedVideoWarning, Frame, open_frames
@@ -392,13 +392,9 @@ def test_frames_of_a_folder_have_equal_durations(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("open_source", [open_frames, open_masks])
-def test_an_unreadable_folder_is_reported(
-    open_source: Callable[[Path], object], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def deny_access(_: Path) -> None:
-        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
+def test_an_unreadable_folder_is_reported(open_source: Callable[[Path], object], tmp_path: Path) -> None:
 
-    monkeypatch.setattr(Path, "iterdir", deny_access)
+    refuse_listing()
     with pytest.raises(InputError, match=r"cannot be read \(Permission denied\); check the path and its permissions"):
         open_source(tmp_path)
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import os
-import tempfile
 from pathlib import Path
 from threading import Thread
 
 import numpy as np
 import pytest
 from PIL import Image
+from stand_ins.disks import use_temporary_folder
 
 from isomer.errors import InputError
 from isomer.media.reading.pipe import open_pipe
@@ -49,9 +49,8 @@ def test_an_error_names_the_pipe_and_no_temporary_file(tmp_path: Path) -> None:
     assert str(caught.value).startswith(f"{pipe}: ")
 
 
-def test_a_pipe_removes_the_copy_that_a_killed_run_has_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (temporary := tmp_path / "temporary").mkdir()
-    monkeypatch.setattr(tempfile, "tempdir", str(temporary))
+def test_a_pipe_removes_the_copy_that_a_killed_run_has_left(tmp_path: Path) -> None:
+    temporary = use_temporary_folder(tmp_path / "temporary")
     with open_pipe(pipe_animation(tmp_path / "first.webp")):
         (copy,) = temporary.glob("*/input")
     copy.parent.mkdir()  # as a killed process leaves it: without a lock

@@ -15,11 +15,11 @@ import pytest
 from encoded_videos import encode, moving_images
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from stand_ins.work import count_work
 
 from isomer.media import DamagedVideoWarning, Frame, open_frames
 from isomer.media.frame import read_frames, seek_frames
 from isomer.media.reading.sampling import SampledFrames
-from isomer.media.reading.video import VideoSource
 
 COUNT = 90
 X264 = {"options": {"x264-params": "keyint=10:scenecut=0:bframes=3:b-adapt=0"}}
@@ -53,7 +53,7 @@ def describe(frames: Iterable[Frame]) -> list[tuple[object, ...]]:
 
 
 @pytest.mark.parametrize("name", [*SEEKABLE, *OTHERS])
-def test_seeking_gives_the_same_frames(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_seeking_gives_the_same_frames(name: str, tmp_path: Path) -> None:
     path = encode(tmp_path / name, moving_images(COUNT, 64, 32), **(SEEKABLE | OTHERS)[name])
     frames = list(open_frames(path))
     source = open_frames(path)
@@ -62,9 +62,7 @@ def test_seeking_gives_the_same_frames(name: str, tmp_path: Path, monkeypatch: p
     for time in (0.5, 1.61, 2.9):
         assert describe(seek_frames(open_frames(path), time=time)) == describe(seek_frames(frames, time=time))
 
-    decoded: list[object] = []
-    decode = VideoSource._decode_packet
-    monkeypatch.setattr(VideoSource, "_decode_packet", lambda *args: decoded.append(None) or decode(*args))
+    decoded = count_work("decoding a packet")
     assert describe(read_frames(source, 85)) == describe(frames[85:])
     assert len(decoded) < 25 or name in OTHERS
 

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import socket
-import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 from threading import Thread
-from types import SimpleNamespace
 
 import cv2
 import numpy as np
 import pytest
+from stand_ins.limits import set_limits
+from stand_ins.machines import attach_camera, pretend_platform
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -22,10 +22,9 @@ from isomer.system.addresses import describe_address
 
 
 @pytest.fixture
-def camera(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+def camera() -> Iterator[str]:
     """Yield the URL of a camera that drops twice: it sends dark frames, then larger bright ones, then nothing."""
-    monkeypatch.setattr("isomer.media.streams.network_stream._RETRY_SECONDS", 0.01)
-    monkeypatch.setattr("isomer.media.streams.network_stream._RECONNECT_SECONDS", 0.05)
+    set_limits(stream_retry_seconds=0.01, stream_reconnect_seconds=0.05)
 
     def serve() -> None:
         for value, side in ((40, 64), (200, 96)):
@@ -82,8 +81,8 @@ def test_addresses_lose_their_credentials(url: str, expected: str) -> None:
     assert describe_address(url) == expected
 
 
-def test_on_macos_a_camera_may_lack_permission(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(cv2, "VideoCapture", lambda _: SimpleNamespace(isOpened=lambda: False))
-    monkeypatch.setattr(sys, "platform", "darwin")
+def test_on_macos_a_camera_may_lack_permission() -> None:
+    attach_camera(is_permitted=False)
+    pretend_platform("darwin")
     with pytest.raises(InputError, match="Privacy & Security > Camera"):
         open_live("0")

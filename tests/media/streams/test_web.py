@@ -25,6 +25,8 @@ from urllib.request import parse_http_list, parse_keqv_list
 import av
 import numpy as np
 import pytest
+from stand_ins.limits import set_limits
+from stand_ins.web import resolve_every_name_to, resolve_only
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -156,7 +158,7 @@ def serve(site: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
     """Yield a function that starts a server, given the name of its certificate. The authority is trusted."""
     monkeypatch.setenv("SSL_CERT_FILE", str(site / "authority.pem"))
     monkeypatch.setenv("no_proxy", "*")
-    monkeypatch.setattr("isomer.media.streams.web._PAUSES", (0, 0, 0))
+    set_limits(web_video_pauses=(0, 0, 0))
 
     def start(certificate: str = "") -> Server:
         server = stack.enter_context(Server(site, site / f"{certificate}.pem" if certificate else None))
@@ -408,13 +410,8 @@ def test_a_redirection_may_have_a_login_and_a_circle_ends(serve: Serve) -> None:
 def proxy(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> Server:
     """Return the proxy of the environment, the only way to `video.test`. It has the same files as other servers."""
 
-    def resolve(host: str, *arguments: object, **options: object) -> object:
-        if host not in ("127.0.0.1", "localhost", "camera.test"):
-            raise socket.gaierror
-        return resolve_really("127.0.0.1", *arguments, **options)
-
-    server, resolve_really = serve(), socket.getaddrinfo
-    monkeypatch.setattr(socket, "getaddrinfo", resolve)
+    server = serve()
+    resolve_only("127.0.0.1", "localhost", "camera.test")
     for name in ("no_proxy", "NO_PROXY"):
         monkeypatch.delenv(name, raising=False)
     for name in ("http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY"):
@@ -457,10 +454,8 @@ def test_the_error_names_the_cause(serve: Serve, proxy: Server) -> None:
     ("addresses", "expected"),
     [(["192.168.1.9", "fe80::9%2"], True), (["172.32.0.9"], False), (["10.0.0.9", "2a00::9"], False)],
 )
-def test_a_name_is_local_if_all_its_addresses_are(
-    addresses: list[str], expected: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(socket, "getaddrinfo", lambda *_: [(0, 0, 0, "", (address, 0)) for address in addresses])
+def test_a_name_is_local_if_all_its_addresses_are(addresses: list[str], expected: bool) -> None:
+    resolve_every_name_to(addresses)
     assert is_local("camera.test") == expected
 
 

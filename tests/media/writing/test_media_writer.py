@@ -15,6 +15,7 @@ import pytest
 from encoded_videos import encode, moving_images, quadrants
 from numpy.typing import NDArray
 from PIL import Image, ImageSequence
+from stand_ins.limits import set_limits
 
 from isomer.errors import InputError
 from isomer.media import (
@@ -511,12 +512,10 @@ def test_a_read_only_folder_is_refused_at_once(clip: Path, format_name: str) -> 
 
 
 @pytest.mark.parametrize("is_large", [False, True])
-def test_large_frames_are_encoded_without_reordering(
-    clip: Path, is_large: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_large_frames_are_encoded_without_reordering(clip: Path, is_large: bool) -> None:
     """Frames that the encoder holds back for reordering fill the memory."""
     if is_large:
-        monkeypatch.setattr("isomer.media.writing.video.LARGE_FRAME", 0)
+        set_limits(large_frame_pixels=0)
     with av.open(str(write_all("overlay", None, open_frames(clip)))) as container:
         timestamps = [packet.pts for packet in container.demux(video=0) if packet.size]
     assert (timestamps == sorted(timestamps)) == is_large

@@ -14,13 +14,13 @@ import cv2
 import numpy as np
 import pytest
 from PIL import Image, ImageSequence
+from stand_ins.work import use_gif_encoder
 
 from isomer.batch import BatchOptions
 from isomer.cli.main import main
 from isomer.errors import ArgumentWarning
 from isomer.media import OUTPUT_FORMATS, RenderOptions, SegmentedFrame, open_frames
 from isomer.media.convert import convert_masks
-from isomer.media.writing import messenger as messenger_writer
 from isomer.media.writing.frames import write_all
 from isomer.options import VideoOptions
 
@@ -169,9 +169,9 @@ def test_a_sticker_that_fits_at_no_quality_is_shortened() -> None:
 
 
 @pytest.mark.parametrize("error", [0.3, 1, 3])
-def test_the_best_setting_is_found_whatever_the_estimate(error: float, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_best_setting_is_found_whatever_the_estimate(error: float) -> None:
     write_ball([120] * 6)
-    codec, sizes = messenger_writer._CODECS["cutout-gif"], []
+    sizes = []
 
     def encode(images: list, fps: Fraction, colors: int) -> bytes:
         sizes.append(round(23_000 * len(images) * colors**0.28))
@@ -180,7 +180,7 @@ def test_the_best_setting_is_found_whatever_the_estimate(error: float, monkeypat
     def estimate(images: list, fps: Fraction, colors: int) -> float:
         return error * 23_000 * len(images) * colors**0.28
 
-    monkeypatch.setitem(messenger_writer._CODECS, "cutout-gif", codec._replace(encode=encode, estimate=estimate))
+    use_gif_encoder(encode, estimate)
     assert make_sticker("discord", 30).stat().st_size == round(23_000 * 6 * 95**0.28)  # 127 colors take 536 KB
     assert len(sizes) <= (1 if error == 1 else 2)
 

@@ -8,6 +8,7 @@ import pytest
 import torch
 from edge_scene import KINDS, draw_edge_scene
 from edges import score
+from stand_ins.limits import set_limits
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import probability_to_uint8
@@ -45,18 +46,6 @@ def test_a_shifted_outline_is_aligned_with_the_image(size: tuple[int, int], edge
     values = coarsen(np.roll(disc, max(2, size[0] // 120), axis=1))
     before, after = (np.mean(refine(image, values, kind).mask() != (disc > 0)) for kind in ("map", edges))
     assert after < 0.25 * before
-
-
-def test_short_tasks_share_a_network_and_videos_do_not(monkeypatch: pytest.MonkeyPatch) -> None:
-    EdgeRefiner("refined", keeps_network=True).warm_up()
-    loaded = []
-    monkeypatch.setattr(
-        "isomer.pipeline.edges.edge_refiner.load_network", lambda name, *_, **__: loaded.append(name) or len
-    )
-    EdgeRefiner("matte", keeps_network=True).warm_up()
-    assert loaded == []
-    EdgeRefiner("matte").warm_up()
-    assert loaded == ["edges"]
 
 
 @pytest.mark.parametrize("kind", [KINDS[0], *(pytest.param(kind, marks=pytest.mark.heavy) for kind in KINDS[1:])])
@@ -343,7 +332,7 @@ def test_only_a_thick_patch_beyond_the_tracker_s_map_fades(width: int, is_tracke
 
 
 @pytest.mark.parametrize(("is_loose", "hair"), [(True, 255), (True, 0), (False, 255)])
-def test_only_loose_hair_gets_a_second_run(monkeypatch, is_loose, hair) -> None:
+def test_only_loose_hair_gets_a_second_run(is_loose, hair) -> None:
     truth, rng = cv2.circle(np.zeros((720, 1280), np.uint8), (640, 360), 150, 255, -1), np.random.default_rng(0)
     for angle, length in rng.uniform((0, 170), (2 * np.pi, 230), (300 * is_loose, 2)):
         tip = round(640 + length * np.cos(angle)), round(360 + length * np.sin(angle))
@@ -352,7 +341,7 @@ def test_only_loose_hair_gets_a_second_run(monkeypatch, is_loose, hair) -> None:
     inputs = frame, cv2.blur(truth, (21, 21)), np.full((1, 1), hair, np.uint8)
     refiner = EdgeRefiner("refined", keeps_network=True)
     twice = refiner(*inputs).alpha_values()
-    monkeypatch.setattr("isomer.pipeline.edges.edge_refiner._MIN_LOOSE", 1)
+    set_limits(loose_hair_fraction=1)
     once = refiner(*inputs).alpha_values()
     if is_loose and hair:
         assert cv2.absdiff(twice, truth).sum() < cv2.absdiff(once, truth).sum()

@@ -1,20 +1,17 @@
 """The edge network is told where hair is, however the maps reach it."""
 
-from unittest.mock import patch
-
 import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.work import count_work
 
 from isomer import Segmenter
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results
 from isomer.pipeline.loop import MapTask
-from isomer.pipeline.maps.inference import BatchRunner
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import create_results
-from isomer.runtime.backends.shared_dinov2 import FrameFeatures
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
 
 
@@ -47,15 +44,12 @@ def test_the_map_of_hair_moves_with_its_object_and_is_unknown_far_away(color_sam
 @pytest.mark.parametrize("is_live", [False, True])
 def test_without_the_tracker_a_car_is_known_to_be_bald_and_dinov2_runs_no_more_often(images, is_live):
     stream = Segmenter(quality="fast", detail=0)._stream
-    with (
-        patch.object(FrameFeatures, "__call__", autospec=True, side_effect=FrameFeatures.__call__) as dinov2,
-        patch.object(BatchRunner, "predict", autospec=True, side_effect=BatchRunner.predict) as network,
-    ):
-        for maps in stream.draw_maps(images[:6], MapTask(is_live=is_live)):
-            is_car = cv2.resize(maps.values, maps.hair.shape[::-1]) > 127
-            assert maps.hair[is_car].mean() < 25
-            assert maps.hair[0, 0] == pytest.approx(UNKNOWN_HAIR, abs=1)
-    assert dinov2.call_count == network.call_count > 0
+    dinov2_runs, network_runs = count_work("running DINOv2"), count_work("running the main network")
+    for maps in stream.draw_maps(images[:6], MapTask(is_live=is_live)):
+        is_car = cv2.resize(maps.values, maps.hair.shape[::-1]) > 127
+        assert maps.hair[is_car].mean() < 25
+        assert maps.hair[0, 0] == pytest.approx(UNKNOWN_HAIR, abs=1)
+    assert len(dinov2_runs) == len(network_runs) > 0
 
 
 @pytest.mark.heavy

@@ -2,9 +2,9 @@
 
 import numpy as np
 import pytest
-from color_sam import ColorSam
 from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
 from flawed_results import store_labels
+from stand_ins.color_sam import ColorSam
 
 from isomer import Session
 from isomer.cli.main import main

@@ -1,6 +1,5 @@
 """Large frames wait for their maps outside the memory."""
 
-import errno
 import math
 import tempfile
 import tracemalloc
@@ -10,6 +9,9 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from stand_ins.disks import fill_disk, record_temporary_files
+from stand_ins.limits import set_limits
+from stand_ins.work import record_parked_sizes
 
 from isomer import Segmenter
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -37,13 +39,11 @@ def test_large_frames_come_back_unchanged_and_few_stay_in_memory():
     assert peak < 16 * frame.image.nbytes  # 19 frames wait
 
 
-def test_a_full_disk_changes_no_result(monkeypatch):
-    def refuse():
-        raise OSError(errno.ENOSPC, "No space left on device")
+def test_a_full_disk_changes_no_result():
 
     segmenter, images = Segmenter(quality="fast", edges="map"), [enlarge(IMAGE, index) for index in range(2)]
     expected = [frame.probability for frame in segmenter(images)]
-    monkeypatch.setattr("isomer.pipeline.frames.parking.TemporaryFile", refuse)
+    fill_disk("temporary files")
     assert np.array_equal([frame.probability for frame in segmenter(images)], expected)
 
 
@@ -59,19 +59,16 @@ def limit(name, value):
 
 
 @pytest.fixture
-def small_parking(monkeypatch):
-    monkeypatch.setattr("isomer.pipeline.frames.parking._MIN_SIDE", 8)
+def small_parking():
+    set_limits(parked_frame_side=8)
     with closing(FrameParking(8)) as parking:
         yield parking
 
 
-def test_hundreds_of_frames_wait_under_the_limit_of_macos_on_open_files(small_parking, monkeypatch):
-    def open_file():
-        files.append(tempfile.TemporaryFile())  # noqa: SIM115
-        return files[-1]
+def test_hundreds_of_frames_wait_under_the_limit_of_macos_on_open_files(small_parking):
 
-    files, images = [], np.random.default_rng(0).integers(0, 256, (400, 32, 32, 3), np.uint8)
-    monkeypatch.setattr("isomer.pipeline.frames.parking.TemporaryFile", open_file)
+    images = np.random.default_rng(0).integers(0, 256, (400, 32, 32, 3), np.uint8)
+    files = record_temporary_files()
     with limit("RLIMIT_NOFILE", 256 + len(list(Path("/dev/fd").glob("*")))):  # earlier tests may have left some open
         parked = [small_parking.park(Frame(0, image, 0, "")) for image in images]
         tempfile.TemporaryFile().close()  # outputs can still be opened
@@ -109,14 +106,9 @@ def test_the_tracker_gets_the_pixels_of_1080p_in_as_many_bytes(size, in_planes):
 
 @pytest.mark.heavy
 @pytest.mark.parametrize(("quality", "size"), [("default", (1920, 1080)), ("fast", (960, 540))])
-def test_only_the_tracker_reads_4k_at_1080p(color_network, monkeypatch, quality, size):
-    def park(*arguments):
-        small = park_frame(*arguments)
-        sizes.add(small.size)
-        return small
+def test_only_the_tracker_reads_4k_at_1080p(color_network, quality, size):
 
-    sizes, park_frame = set(), FrameParking.park
-    monkeypatch.setattr(FrameParking, "park", park)
+    sizes = record_parked_sizes()
     image = np.full((2160, 3840, 3), 128, np.uint8)
     image[600:1500, 1000:2200] = 220, 30, 30
     for frame in Segmenter(quality=quality, edges="map")([image, np.roll(image, 16, 1)]):

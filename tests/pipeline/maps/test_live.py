@@ -10,13 +10,12 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from itertools import islice
 from pathlib import Path
-from types import SimpleNamespace
 
 import av
-import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.machines import attach_camera
 
 from isomer.cli.main import main
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -256,8 +255,6 @@ def test_frames_that_a_web_server_sends_at_once_play_at_their_own_times(name: st
 
 
 @pytest.mark.parametrize(("options", "size"), [({}, (1280, 720)), ({"camera_size": (640, 360)}, (640, 360))])
-def test_a_camera_is_asked_for_a_size(options: dict, size: tuple[int, int], monkeypatch: pytest.MonkeyPatch) -> None:
-    settings = {cv2.CAP_PROP_FRAME_WIDTH: 640, cv2.CAP_PROP_FRAME_HEIGHT: 480, cv2.CAP_PROP_FPS: 30}
-    capture = SimpleNamespace(isOpened=lambda: True, set=settings.__setitem__, get=settings.get)
-    monkeypatch.setattr(cv2, "VideoCapture", lambda _: capture)
+def test_a_camera_is_asked_for_a_size(options: dict, size: tuple[int, int]) -> None:
+    attach_camera()
     assert open_live(0, **options).size == size

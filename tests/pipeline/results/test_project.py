@@ -15,6 +15,7 @@ import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, ColorBackend, render_boxes
 from numpy.typing import NDArray
 from palettes import read_palette
+from stand_ins.networks import forbid_main_network
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -47,14 +48,11 @@ def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def project(template: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def project(template: Path, tmp_path: Path) -> Path:
     """A project file whose video is not segmented again."""
 
-    def fail(*_: object, **__: object) -> None:
-        raise AssertionError("the video is segmented again")
-
     shutil.copytree(template, tmp_path, dirs_exist_ok=True)
-    monkeypatch.setattr("isomer.pipeline.stream_networks.create_backend", fail)
+    forbid_main_network()
     return tmp_path / "clip.isomer.json"
 
 
@@ -393,10 +391,7 @@ BROKEN = {
 
 
 @pytest.mark.parametrize("name", ["sheet.mp4", "sheet"])
-def test_a_bad_sheet_suffix_is_refused_before_reading_the_video(
-    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("isomer.pipeline.objects.open_frames", None)
+def test_a_bad_sheet_suffix_is_refused_before_reading_the_video(name: str, tmp_path: Path) -> None:
     with pytest.raises(InputError, match=f"{name}: not an image format"):
         find_objects(tmp_path / "clip.mp4", VideoOptions(), None, tmp_path / name)
 

@@ -6,7 +6,6 @@ import json
 import shutil
 import unicodedata
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -14,13 +13,14 @@ import av
 import numpy as np
 import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
+from stand_ins.work import open_next_project_with, while_corrections_are_tracked
 
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.images.files import write_image
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
-from isomer.pipeline import add_corrections, find_objects, open_project, projects, segment_video
+from isomer.pipeline import add_corrections, find_objects, open_project, segment_video
 from isomer.pipeline.projects import create_project_from_masks
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.project import default_project_path, read_project
@@ -73,21 +73,8 @@ def count_stored_corrections(path: Path) -> int:
         return len(results.corrections)
 
 
-def while_tracking(monkeypatch: pytest.MonkeyPatch, action: Callable[[], object]) -> None:
-    """Run an action once in another thread, when a project has been read and its corrections are tracked."""
-    finish = projects.finish_tracking
-
-    def interrupt(*arguments: Any) -> None:
-        monkeypatch.setattr(projects, "finish_tracking", finish)
-        with ThreadPoolExecutor(1) as pool:
-            pool.submit(action).result()
-        finish(*arguments)
-
-    monkeypatch.setattr(projects, "finish_tracking", interrupt)
-
-
 def test_other_writers_are_refused_while_a_correction_is_tracked(
-    project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     video, codes = str(find_video(project)), []
     commands = [
@@ -95,42 +82,35 @@ def test_other_writers_are_refused_while_a_correction_is_tracked(
         ["objects", video, "-o", str(project)],
         ["convert", str(tmp_path / "masks"), "--video", video, "-o", str(project)],
     ]
-    while_tracking(monkeypatch, lambda: codes.extend(map(main, commands)))
+    while_corrections_are_tracked(lambda: codes.extend(map(main, commands)))
     add_corrections(project, [CLICK])
     assert (codes, capsys.readouterr().err.count("another command is changing it")) == ([2, 2, 2], 3)
     assert add_corrections(project, [OTHER_CLICK]).corrections == (CLICK, OTHER_CLICK)
     assert sorted(path.name for path in project.parent.iterdir()) == ["a.isomer.json", "a.isomer.zip"]
 
 
-def test_an_edit_during_a_correction_stays(project: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    while_tracking(monkeypatch, lambda: edit(project, lambda c: c["objects"][0].update(category="dog"), drop=["2"]))
+def test_an_edit_during_a_correction_stays(project: Path) -> None:
+    while_corrections_are_tracked(lambda: edit(project, lambda c: c["objects"][0].update(category="dog"), drop=["2"]))
     add_corrections(project, [CLICK])
     stored = read_project(project)
     assert (stored.corrections, list(stored.options.drop)) == ((CLICK,), ["2"])
     assert find_objects(project, VideoOptions())[0].name == "dog"
 
 
-def test_corrections_that_are_edited_during_a_correction_stay(project: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    while_tracking(monkeypatch, lambda: edit(project, corrections=[OTHER_CLICK.to_dict()]))
+def test_corrections_that_are_edited_during_a_correction_stay(project: Path) -> None:
+    while_corrections_are_tracked(lambda: edit(project, corrections=[OTHER_CLICK.to_dict()]))
     with pytest.raises(InputError, match="was changed meanwhile"):
         add_corrections(project, [CLICK])
     assert (read_project(project).corrections, count_stored_corrections(project)) == ((OTHER_CLICK,), 0)
 
 
-def test_a_reader_does_not_replace_the_masks_of_a_later_correction(
-    project: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_reader_does_not_replace_the_masks_of_a_later_correction(project: Path) -> None:
     edit(project, corrections=[CLICK.to_dict()])
     with Results.open(default_project_path(project)) as stored:  # a copy, since Windows replaces no open file
         results = stored.copy()
-    open_results = projects._open_results
-    monkeypatch.setattr(projects, "_open_results", lambda *_: results)
+    open_next_project_with(results)
 
-    def correct() -> None:
-        monkeypatch.setattr(projects, "_open_results", open_results)
-        add_corrections(project, [OTHER_CLICK])
-
-    while_tracking(monkeypatch, correct)
+    while_corrections_are_tracked(lambda: add_corrections(project, [OTHER_CLICK]))
     find_video(project)
     assert count_stored_corrections(project) == 2
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from stand_ins.clocks import skip_pauses
 
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
@@ -67,10 +68,10 @@ def test_frames_are_readable_while_later_ones_are_written(tmp_path: Path) -> Non
 
 
 @pytest.mark.skipif(sys.platform != "win32", reason="other systems replace open files")
-def test_a_writer_on_windows_waits_for_a_reader(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_writer_on_windows_waits_for_a_reader(tmp_path: Path) -> None:
     results = create(tmp_path)
     with (tmp_path / "results.json").open() as reader:
-        monkeypatch.setattr("isomer.system.files.time.sleep", lambda _: reader.close())
+        skip_pauses(lambda _: reader.close())
         correct(results, [0], 3)
         assert reader.closed
     assert state(Results.open(tmp_path)) == state(results)

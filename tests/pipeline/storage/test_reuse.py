@@ -5,7 +5,6 @@ import shutil
 import stat
 import subprocess
 import sys
-import tempfile
 import zipfile
 from pathlib import Path
 
@@ -13,6 +12,12 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
+from stand_ins.devices import pretend_devices, pretend_gpu_driver
+from stand_ins.disks import fill_disk, use_temporary_folder
+from stand_ins.limits import set_limits
+from stand_ins.networks import forbid_tracker
+from stand_ins.packages import fingerprint_installation_in
+from stand_ins.work import count_work, forbid_work
 
 from isomer import open_frames, segment_video
 from isomer.cli.main import main
@@ -20,12 +25,9 @@ from isomer.errors import warn_about_maps
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.results import Results
-from isomer.pipeline.storage import inputs, reuse, stored_edges
+from isomer.pipeline.storage import reuse
 from isomer.pipeline.storage.store import Store
-from isomer.pipeline.stream import Stream
-from isomer.system import fingerprint
 
 OPTIONS = {"tracking": 448, "detail": 0, "edges": "map", "formats": ["probabilities"], "reuse": True}
 
@@ -44,11 +46,9 @@ def store(color_network, monkeypatch, tmp_path):
 
 
 @pytest.fixture
-def loads(monkeypatch):
+def loads():
     """Return a list that gets an item whenever the networks are loaded."""
-    calls, load = [], Stream.__init__
-    monkeypatch.setattr(Stream, "__init__", lambda *arguments: calls.append(load(*arguments)))
-    return calls
+    return count_work("loading networks")
 
 
 def run(video="clip", **options):
@@ -58,9 +58,9 @@ def run(video="clip", **options):
 
 
 @pytest.mark.parametrize("options", [{}, {"tracking": 0}, {"keep": [2]}, {"tracking": 0, "keep": [2]}])
-def test_a_second_run_loads_no_network_and_writes_the_same(options, loads, monkeypatch):
+def test_a_second_run_loads_no_network_and_writes_the_same(options, loads):
     first = run(**options)
-    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
+    forbid_tracker()
     assert run(**options) == first
     assert (len(first), len(loads)) == (5, 1)
 
@@ -70,9 +70,9 @@ def test_a_second_run_loads_no_network_and_writes_the_same(options, loads, monke
     "options",
     [{"edges": "refined"}, {"edges": "matte", "formats": ["mattes"]}, {"edges": "refined", "keep": [2]}],
 )
-def test_a_second_run_has_the_same_edges_without_computing_them(options, monkeypatch):
+def test_a_second_run_has_the_same_edges_without_computing_them(options):
     first = run(**options)
-    monkeypatch.setattr(EdgeRefiner, "_estimate", None)
+    forbid_work("estimating edges")
     assert run(**options) == first
 
 
@@ -96,11 +96,12 @@ def test_damaged_edges_are_computed_again(store):
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("cause", ["a full disk", "their limit"])
-def test_edges_that_do_not_fit_leave_nothing_behind(cause, store, monkeypatch):
-    def fail(*_):
-        raise OSError(28, "No space left on device")
+def test_edges_that_do_not_fit_leave_nothing_behind(cause, store):
 
-    monkeypatch.setattr(stored_edges, *(("_encode", fail) if cause == "a full disk" else ("_MAX_BYTES", 1)))
+    if cause == "a full disk":
+        fill_disk("stored edges")
+    else:
+        set_limits(stored_edges_bytes=1)
     assert run(edges="refined", tracking=0) == run(edges="refined", tracking=0, reuse=False)
     assert [file.name for file in store.glob("*/*")] == ["finished.zip"]
 
@@ -144,11 +145,8 @@ def test_a_changed_frame_counts_although_it_has_its_old_size_and_time(loads):
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("name", ["package/pipeline/stream.py", "package/weights/dinov2.onnx", "own.xml", "own.bin"])
-def test_changed_code_or_weights_count(name, loads, monkeypatch, tmp_path):
-    monkeypatch.setattr(fingerprint, "_PACKAGE", tmp_path / "package")
-    monkeypatch.setattr(inputs, "BUNDLED_WEIGHTS", tmp_path / "package/weights")
-    monkeypatch.setattr(inputs, "fingerprint_code", inputs.fingerprint_code.__wrapped__)
-    monkeypatch.setattr(reuse, "fingerprint_program", inputs.fingerprint_program.__wrapped__)
+def test_changed_code_or_weights_count(name, loads, tmp_path):
+    fingerprint_installation_in(tmp_path / "package")
     Path("own.xml").write_text("graph")
     for folder in "weights", "pipeline":
         Path("package", folder).mkdir(parents=True)
@@ -162,8 +160,7 @@ def test_changed_code_or_weights_count(name, loads, monkeypatch, tmp_path):
 @pytest.mark.heavy
 @pytest.mark.parametrize("how", ["Python's default", "variable"])
 def test_nothing_is_read_or_left_without_reuse(how, store, loads, monkeypatch, tmp_path):
-    (temporary := tmp_path / "temporary").mkdir()
-    monkeypatch.setattr(tempfile, "tempdir", str(temporary))
+    temporary = use_temporary_folder(tmp_path / "temporary")
     options = {name: value for name, value in OPTIONS.items() if name != "reuse" or how == "variable"}
     with monkeypatch.context() as patch:
         patch.setenv("ISOMER_REUSE", "0" if how == "variable" else "1")
@@ -181,13 +178,10 @@ def test_the_masks_of_a_gpu_are_not_taken_for_those_of_the_processor(monkeypatch
     """Machines may share a home folder, and the device is `auto` on all of them."""
 
     def compute_key(has_driver, devices):
-        for module in "isomer.pipeline.storage.reuse", "isomer.runtime.devices":
-            monkeypatch.setattr(f"{module}.has_gpu_driver", lambda: has_driver)
-        monkeypatch.setattr("isomer.runtime.devices.list_onnx_devices", lambda: devices)
+        pretend_gpu_driver(has_driver)
+        pretend_devices(onnx=devices)
         return reuse.compute_key(VideoOptions(), None)
 
-    monkeypatch.setattr(reuse, "_has_detector", lambda: False)
-    monkeypatch.setattr(sys, "platform", "linux")
     monkeypatch.setenv("CUDA_VISIBLE_DEVICES", "0")
     on_processor, in_pytorch, in_onnx = compute_key(False, []), compute_key(True, []), compute_key(True, ["cuda"])
     assert len({on_processor, in_pytorch, in_onnx}) == 3
@@ -220,17 +214,14 @@ def test_damage_never_changes_the_masks(store, loads):
 
 
 @pytest.mark.heavy
-def test_a_run_works_without_a_cache_or_with_a_full_one(store, monkeypatch, caplog):
+def test_a_run_works_without_a_cache_or_with_a_full_one(store, caplog):
     expected = run(reuse=False)
     store.parent.mkdir(parents=True, exist_ok=True)
     store.write_text("a file in the place of the folder")
     assert run() == expected
     store.unlink()
 
-    def fail(*_):
-        raise OSError(28, "No space left on device")
-
-    monkeypatch.setattr(Results, "save", fail)
+    fill_disk("stored maps")
     with caplog.at_level("INFO", "isomer"):
         assert run() == expected
     assert "not kept" in caplog.text
@@ -247,28 +238,27 @@ def test_two_runs_at_once_share_the_store(store, loads):
     assert len(loads) == 2
 
 
-def test_the_work_that_was_used_longest_ago_makes_room(store, loads, monkeypatch):
+def test_the_work_that_was_used_longest_ago_makes_room(store, loads):
     for end in 2, 3, 2:
         run(end=end)
-    monkeypatch.setattr(reuse, "MAX_BYTES", 1.5 * sum(file.stat().st_size for file in store.glob("*/*")))
+    set_limits(stored_maps_bytes=1.5 * sum(file.stat().st_size for file in store.glob("*/*")))
     for end in 4, 2, 4:
         run(end=end)
     assert (len(loads), len(list(store.iterdir()))) == (3, 2)
 
 
-def test_warnings_about_the_maps_come_again(color_sam, monkeypatch):
+def test_warnings_about_the_maps_come_again(color_sam):
     encode = color_sam.encode
-    monkeypatch.setattr(color_sam, "encode", lambda *values: warn_about_maps(UserWarning("crowd")) or encode(*values))
+    color_sam.encode = lambda *values: warn_about_maps(UserWarning("crowd")) or encode(*values)
     for _ in range(2):
         with pytest.warns(UserWarning, match="crowd"):
             run()
-        monkeypatch.setattr(color_sam, "encode", None)
+        forbid_work("segmenting")
 
 
 @pytest.mark.heavy
-def test_the_temporary_maps_of_a_killed_run_are_removed_by_the_next(monkeypatch, tmp_path):
-    (temporary := tmp_path / "temporary").mkdir()
-    monkeypatch.setattr(tempfile, "tempdir", str(temporary))
+def test_the_temporary_maps_of_a_killed_run_are_removed_by_the_next(tmp_path):
+    temporary = use_temporary_folder(tmp_path / "temporary")
     program = "import os; from isomer.pipeline.results import Results; results = Results(); os._exit(0)"
     with Results():
         own = set(temporary.iterdir())

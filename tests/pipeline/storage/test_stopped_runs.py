@@ -11,8 +11,10 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
-from color_sam import ColorSam
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.color_sam import ColorSam
+from stand_ins.networks import describe_objects_by_colors, let_search_choose, use_main_network, use_tracker
+from stand_ins.work import record_refined_frames, stop_after_storing
 
 from isomer import open_frames
 from isomer.cli.main import main
@@ -21,7 +23,6 @@ from isomer.objects.detection.choice import Choice, Role
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.outputs import feed_frames
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import Store
@@ -39,17 +40,10 @@ class WaitingForSign(ColorBackend):
         return lambda: maps
 
 
-def replace_networks(patch):
-    sam = ColorSam()
-    patch("isomer.pipeline.stream_networks.create_backend", lambda *_, **__: WaitingForSign())
-    patch("isomer.pipeline.stream_networks.load_describer", lambda _: describe)
-    patch("isomer.pipeline.stream_networks.load_sam2", lambda _: sam)
-    patch("isomer.pipeline.late_objects.load_sam2", lambda _: sam)
-    patch("isomer.objects.regions.video_tracker.load_describer", lambda _: describe)
-
-
-def describe(image):
-    return np.tile(cv2.resize(image, (16, 16)) - np.float32(100.5), 2)
+def replace_networks():
+    use_main_network(WaitingForSign())
+    use_tracker(ColorSam())
+    describe_objects_by_colors()
 
 
 @pytest.fixture(autouse=True)
@@ -59,7 +53,7 @@ def clip(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("TMPDIR", str(tmp_path))
     monkeypatch.chdir(tmp_path)
-    replace_networks(monkeypatch.setattr)
+    replace_networks()
     Path("clip").mkdir()
     boxes = [
         MovingBox(RED, (70, 90), lambda n: (20 + n % 2 * (n < 188), 50)),
@@ -137,11 +131,10 @@ def test_ids_are_the_same_after_stops_and_damage(options, caplog, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", ["point", "names"])
-def test_chosen_objects_stay_chosen(source, monkeypatch, caplog):
+def test_chosen_objects_stay_chosen(source, caplog):
     sightings = [Sighting(n, Detection((0.06, 0.26, 0.22, 0.47), {"dog": 0.99})) for n in range(0, 160, 40)]
     choices = [[Choice(DetectedObject(sightings), Role.MAIN)]] * 2  # a run that goes on does not search again
-    monkeypatch.setattr("isomer.pipeline.storage.store.load_detector", lambda _: None)
-    monkeypatch.setattr("isomer.pipeline.storage.store.choose_objects", lambda *_: choices.pop())
+    let_search_choose(choices.pop)
     options = {"detail": 0, "tracking": 448, "names": source == "names"}
     point = ChosenPoint((0.17, 0.5), position=10) if source == "point" else None
     expected = segment(options, point=point)
@@ -166,19 +159,14 @@ def test_a_stopped_run_leaves_no_picture_and_reads_its_first_frame_again(tmp_pat
 
 
 @pytest.mark.parametrize("tracking", [448, pytest.param(0, marks=pytest.mark.slow)])
-def test_a_stopped_output_computes_only_the_edges_that_it_lacks(tracking, monkeypatch):
+def test_a_stopped_output_computes_only_the_edges_that_it_lacks(tracking):
     def write(reuse, count=None):
         computed.clear()
         options = VideoOptions(tracking=tracking, detail=0, reuse=reuse)
         frames = SampledFrames(open_frames("clip"), end=104)
         return feed_frames(frames, lambda rest: [f.alpha_values() for f in itertools.islice(rest, count)], options)
 
-    def refine(self, frame, *arguments):
-        computed.append(frame.index)
-        return original(self, frame, *arguments)
-
-    computed, original = [], EdgeRefiner._refine
-    monkeypatch.setattr(EdgeRefiner, "_refine", refine)
+    computed = record_refined_frames()
     expected = write(reuse=False)
     write(reuse=True, count=100)
     np.testing.assert_array_equal(write(reuse=True), expected)
@@ -188,14 +176,12 @@ def test_a_stopped_output_computes_only_the_edges_that_it_lacks(tracking, monkey
 
 
 @pytest.mark.heavy
-def test_a_batch_goes_on_within_a_video(monkeypatch, caplog):
+def test_a_batch_goes_on_within_a_video(caplog):
     command = ["batch", "clip", "--tracking", "0", "--size", "64", "--end", "59", *COMMAND[3:]]
     assert main([*command, "-o", "expected", "--no-reuse"]) == 0
-    with monkeypatch.context() as patch:
-        append = Results.append
-        patch.setattr(Results, "append", lambda *values: sys.exit() if len(values[0]) == 55 else append(*values))
-        with pytest.raises(SystemExit):
-            main([*command, "-o", "out"])
+    stop_after_storing(55, SystemExit)
+    with pytest.raises(SystemExit):
+        main([*command, "-o", "out"])
     assert main([*command, "-o", "out"]) == 0
     assert "goes on after the 48 frames" in caplog.text
     assert read_maps("out/clip_probabilities") == read_maps("expected/clip_probabilities")
@@ -204,5 +190,5 @@ def test_a_batch_goes_on_within_a_video(monkeypatch, caplog):
 if __name__ == "__main__":  # the command, which dies without any clean-up at the moment that it renames a certain file
     renamed = itertools.count()
     sys.addaudithook(lambda event, _: event == "os.rename" and next(renamed) == int(sys.argv[1]) and os._exit(9))
-    replace_networks(pytest.MonkeyPatch().setattr)
+    replace_networks()
     sys.exit(main(sys.argv[2:]))

@@ -6,9 +6,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-import cv2
 import numpy as np
 import pytest
+from stand_ins.networks import round_dinov2_input_like_opencv
+from stand_ins.packages import uninstall
 
 import isomer
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -25,17 +26,10 @@ BUNDLED_MODELS = [name for name in list_models() if (BUNDLED_WEIGHTS / f"{name}.
 @pytest.mark.heavy
 @pytest.mark.parametrize("model", BUNDLED_MODELS)
 @pytest.mark.usefixtures("unrounded")
-def test_onnx_file_and_checkpoint_match(model: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    torch = pytest.importorskip("torch")
+def test_onnx_file_and_checkpoint_match(model: str) -> None:
+    pytest.importorskip("torch")
 
-    def compute_features(encoder, images):
-        """Give DINOv2 the pixels that its graph gets: OpenCV rounds them when it resizes, and PyTorch does not."""
-        frames = ((images + 1) * 127.5).round().byte().permute(0, 2, 3, 1).numpy()
-        size = [side // 16 * 14 for side in frames.shape[2:0:-1]]
-        pixels = np.stack([cv2.resize(frame, size) for frame in frames])
-        return torch.cat(encoder.dinov2(torch.from_numpy(pixels).float()), -1)
-
-    monkeypatch.setattr("isomer.model.encoders.frozen.FrozenDinov2.compute_features", compute_features)
+    round_dinov2_input_like_opencv()
     frames = SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3)
     options = {"size": 192, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "tracking": 0}
     expected = [r.probability for r in Segmenter(model, backend="torch", device="cpu", **options)(frames)]
@@ -108,7 +102,7 @@ def test_other_checkpoints_need_pytorch(tmp_path: Path) -> None:
     assert sorted(path.name for path in tmp_path.iterdir()) == ["own.safetensors"]
 
 
-def test_load_checkpoint_needs_pytorch(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.errors.find_spec", lambda name: None)
+def test_load_checkpoint_needs_pytorch() -> None:
+    uninstall("torch")
     with pytest.raises(ImportError, match=r'isomer\.load_checkpoint: needs torch; .*pip install ".+\[torch\]"'):
         _ = isomer.load_checkpoint

@@ -1,4 +1,4 @@
-"""Segmentation tasks for tests of the queue: each runs in the worker process in place of the real one."""
+"""Tasks and sessions for tests of the server: each runs in the worker process in place of the real one."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-from color_sam import ColorSam
 from numpy.typing import NDArray
 
 from isomer import Session
@@ -25,7 +24,6 @@ from isomer.objects.corrections import Correction
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
-from isomer.pipeline.editing import workspace
 from isomer.pipeline.editing.painting import is_painted, read_painted
 from isomer.pipeline.editing.spreading import list_range
 from isomer.pipeline.loop import MapTask
@@ -33,13 +31,14 @@ from isomer.pipeline.results import Results, Step
 from isomer.pipeline.results.history import begin_step, commit_steps
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.results.patch import Patch
-from isomer.pipeline.storage import store
 from isomer.pipeline.storage.store import open_session
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
 from isomer.serve.workers.result_tasks import ResultRequest, write_result
 from isomer.serve.workers.tasks import JobFields
 from isomer.serve.workers.worker_process import Report
+from stand_ins.color_sam import ColorSam
+from stand_ins.networks import let_search_choose, use_tracker
 
 Values = NDArray[np.uint8]
 
@@ -168,7 +167,7 @@ class Splitter(Selector):
 
 def open_color_session(*arguments: Any) -> Session:
     """Open the real session, which tracks by colors instead of with SAM 2 for the rest of this process."""
-    workspace.load_sam2 = lambda _: ColorSam()
+    use_tracker(ColorSam())
     return open_session(*arguments)
 
 
@@ -192,7 +191,7 @@ def segment_bright(folder: Path, options: VideoOptions, limits: Limits, report: 
 
 def segment_everybody(folder: Path, options: VideoOptions, limits: Limits, report: Report) -> JobFields:
     """Segment the bright pixels, as a search for people would that needs no detector for the rest of this process."""
-    store.load_detector, store.choose_objects = lambda _: None, lambda *_: []
+    let_search_choose(list)
     fields = segment_bright(folder, options, limits, report)
     _mark_as_searched(folder)
     return fields

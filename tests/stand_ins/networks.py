@@ -1,0 +1,127 @@
+"""Networks that are quick, predictable or missing. Python's own calls take a `backend` as an argument instead."""
+
+from collections.abc import Callable
+from pkgutil import resolve_name
+from typing import Any
+
+import cv2
+import numpy as np
+
+from isomer.errors import InputError
+from stand_ins._patches import answer, empty_cache, fail, forbid, record, replace, replace_in_place
+
+_MAIN_NETWORK = "isomer.runtime.create.create_backend"
+_TRACKER = "isomer.runtime.networks.sam2.load_sam2"
+_DETECTOR = "isomer.runtime.networks.detector.Detector"
+_DETECTOR_CACHE = "isomer.runtime.networks.detector.load_detector"
+
+
+def use_main_network(backend: object) -> None:
+    """Let commands and batches segment with a backend, whatever their model is."""
+    answer(_MAIN_NETWORK, backend)
+
+
+def forbid_main_network() -> None:
+    forbid(_MAIN_NETWORK)
+
+
+def use_tracker(sam: object) -> None:
+    """Track with a stand-in for SAM 2."""
+    answer(_TRACKER, sam)
+
+
+def forbid_tracker() -> None:
+    forbid(_TRACKER)
+
+
+def record_tracker_runtimes() -> list[Any]:
+    """Return a list that gets the runtime for which SAM 2 is loaded."""
+    return record(_TRACKER, lambda runtime: runtime)
+
+
+def forbid_sam_encoder() -> None:
+    forbid("isomer.runtime.networks.sam2.Sam2.encode")
+
+
+def use_detector(detect: Callable[[np.ndarray], list[Any]]) -> None:
+    """Let a function from an image to its detections be the detector."""
+    empty_cache(_DETECTOR_CACHE)
+    answer(f"{_DETECTOR}.__init__", None)
+    replace(f"{_DETECTOR}.__call__", lambda _, image: detect(image))
+
+
+def lose_detector() -> None:
+    """Pretend that the detector cannot be downloaded."""
+    empty_cache(_DETECTOR_CACHE)
+    fail(f"{_DETECTOR}.__init__", InputError("cannot be downloaded"))
+
+
+def forbid_detector() -> None:
+    empty_cache(_DETECTOR_CACHE)
+    forbid(f"{_DETECTOR}.__init__")
+
+
+def use_graph(name: str, run: Callable[[dict[str, np.ndarray]], list[np.ndarray]]) -> list[Any]:
+    """Let a function from inputs to outputs be a network of the package; return a list of the requested runtimes."""
+    loader, runtimes = "isomer.runtime.network.load_network", []
+    load = resolve_name(loader)
+
+    def load_stand_in(requested_name: str, runtime: object, *arguments: object, **options: object) -> object:
+        if requested_name != name:
+            return load(requested_name, runtime, *arguments, **options)
+        runtimes.append(runtime)
+        return run
+
+    replace(loader, load_stand_in)
+    return runtimes
+
+
+def use_idle_detail_network() -> list[None]:
+    """Let the detail network change nothing; return a list that gets an item for each run."""
+    name = "isomer.objects.filling.detail.DetailRefiner.__call__"
+    replace(name, lambda _, image, rough, *__: rough)
+    return record(name)
+
+
+def describe_objects_by_colors() -> None:
+    """Tell who is who by colors instead of by the features of DINOv2."""
+
+    def describe(image: np.ndarray) -> np.ndarray:
+        return np.tile(cv2.resize(image, (16, 16)) - np.float32(100.5), 2)
+
+    answer("isomer.objects.likeness.load_describer", describe)
+
+
+def round_dinov2_input_like_opencv() -> None:
+    """Give DINOv2 in PyTorch the pixels that its graph gets: OpenCV rounds them when it resizes, PyTorch does not."""
+    import torch
+
+    def compute_features(encoder: Any, images: torch.Tensor) -> torch.Tensor:
+        frames = ((images + 1) * 127.5).round().byte().permute(0, 2, 3, 1).numpy()
+        size = [side // 16 * 14 for side in frames.shape[2:0:-1]]
+        pixels = np.stack([cv2.resize(frame, size) for frame in frames])
+        return torch.cat(encoder.dinov2(torch.from_numpy(pixels).float()), -1)
+
+    replace("isomer.model.encoders.frozen.FrozenDinov2.compute_features", compute_features)
+
+
+def keep_every_region() -> None:
+    """Keep the regions outside the main object."""
+    replace("isomer.objects.main_object.keep_main_object", np.copy)
+
+
+def keep_maps_unrounded() -> None:
+    """Let segmenters yield their maps without rounding to 8 bits."""
+    replace_in_place("isomer.pipeline.maps.interpolated_frames.probability_to_uint8", lambda values: values)
+    replace_in_place("isomer.pipeline.edges.edge_refiner.probability_from_uint8", lambda values: values)
+
+
+def keep_edge_colors() -> None:
+    """Take the colors of the image for those of the object, instead of estimated ones."""
+    replace("isomer.media.drawing.foreground.cut_out", lambda image, alpha: image)
+
+
+def let_search_choose(choose: Callable[[], list[Any]]) -> None:
+    """Let a function return the choices of each search by names, which then needs no detector."""
+    use_detector(lambda image: [])
+    replace("isomer.pipeline.choosing.choose_objects", lambda *_: choose())
