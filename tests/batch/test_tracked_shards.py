@@ -15,7 +15,7 @@ from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.stored_parts import list_parts
 

@@ -13,7 +13,7 @@ from stand_ins._patches import answer, forbid, record, replace, replace_item, wr
 
 _STAGES = {
     "loading networks": "isomer.pipeline.stream.Stream.__init__",
-    "segmenting": "isomer.pipeline.loop.VideoLoop.__init__",
+    "segmenting": "isomer.pipeline.frames.video_threads.VideoThreads.__init__",
     "running the main network": "isomer.pipeline.maps.inference.BatchRunner.predict",
     "running DINOv2": "isomer.runtime.backends.shared_dinov2.FrameFeatures.__call__",
     "estimating edges": "isomer.pipeline.edges.edge_refiner.EdgeRefiner._estimate",

@@ -26,7 +26,7 @@ from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
 from isomer.pipeline.editing.painting import is_painted, read_painted
 from isomer.pipeline.editing.spreading import list_range
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.results import Results, Step
 from isomer.pipeline.results.history import begin_step, commit_steps
 from isomer.pipeline.results.job import job_results

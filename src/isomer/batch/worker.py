@@ -27,7 +27,7 @@ from isomer.objects.frame_maps import Beginnings, FrameMaps
 from isomer.pipeline import identify_objects, read_results, write_outputs
 from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.late_objects import trace_back
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.results import Results

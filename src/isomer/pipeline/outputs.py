@@ -27,7 +27,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.edges.patched_edges import PatchedEdges
 from isomer.pipeline.hidden_objects import HiddenObjects, add_search, warn_if_nothing_hidden
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.points import Location
 from isomer.pipeline.results import Results
 from isomer.pipeline.selection import open_selection
@@ -125,7 +125,7 @@ def _read_store(store: Store) -> SegmentedFrames:
     else:
         with (
             StoredEdges(store.results, options) as stored,
-            closing(store.stream.add_edges(store.follow(), wrap=stored.wrap)) as segmented,
+            closing(store.stream.add_edges(store.follow(), stored_edges=stored)) as segmented,
         ):
             yield from _warn_if_empty(segmented, options.threshold, frames)
 

@@ -1,4 +1,4 @@
-"""What the loop needs to go on in the middle of a video, with exactly the maps of a run that was never stopped.
+"""What the stream needs to go on in the middle of a video, with exactly the maps of a run that was never stopped.
 
 It goes on at an anchor. Every stage but the tracker has a bounded memory, so it only has to read some earlier frames
 again. The tracker's memory has no bound, so its state is stored, without the networks and the frames. No pixels
@@ -12,19 +12,21 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from itertools import islice
 from pathlib import Path
+from typing import NamedTuple
 
 from isomer.flow import ANCHOR_INTERVAL
-from isomer.flow.network_input import CandidateFrame
+from isomer.flow.network_input import CandidateFrame, PreparedFrame
 from isomer.masks import Probability
 from isomer.media import Frame
 from isomer.objects.rules import TRACKING
+from isomer.objects.tracking.identities import Identities
 from isomer.objects.tracking.tracked_frames import MAX_DELAY, TrackerState
 from isomer.options import QualityPreset
+from isomer.pipeline.map_task import MapTask, SaveState
 from isomer.pipeline.maps.key_intervals import KeyFrame
+from isomer.pipeline.maps.main_maps import Voter
+from isomer.pipeline.stream_networks import StreamNetworks
 from isomer.system.records import list_given, load_record, save_record
-
-SaveState = Callable[[int, Callable[[Path], None]], object]
-"""Takes the position at which a run can go on, and a function that writes the tracker's state for that to a file."""
 
 _PACKAGES = "isomer.flow.", "isomer.runtime.networks.", "isomer.objects.", "isomer.pipeline."
 _LINES_REACH = 64  # earlier frames on which the ropes of a frame depend
@@ -32,11 +34,50 @@ _MAX_INTERVAL = MAX_DELAY - TRACKING.look_ahead  # frames that the tracker finis
 
 
 def count_warm_up(preset: QualityPreset) -> int:
-    """Return the number of frames that the loop has to read before the one at which it goes on."""
+    """Return the number of frames that the stream has to read before the one at which it goes on."""
     return (4 if preset.has_ropes else 2) * ANCHOR_INTERVAL
 
 
-def create_saver(
+class TrackerStart(NamedTuple):
+    """Where the tracker begins.
+
+    Attributes:
+        state: Its state, which it changes from here on.
+        candidates: The frames that it takes next.
+        offer_state: Is offered the state before each frame; None if no states are saved.
+        position_in_part: Position of the first map that it draws, counted from the last cut or restart.
+        stored_frames: Number of its first maps that a stopped run has stored already.
+    """
+
+    state: TrackerState
+    candidates: Iterator[CandidateFrame]
+    offer_state: Callable[[TrackerState], None] | None
+    position_in_part: int
+    stored_frames: int
+
+
+def start_tracker(
+    candidates: Iterator[CandidateFrame], task: MapTask, networks: StreamNetworks, voter: Voter
+) -> TrackerStart:
+    """Return a new state of the tracker, or the task's saved one. The voter is turned off if the state needs none."""
+    shared = {"propose": voter, "sam": networks.sam, "detect": networks.detect, "describe": networks.describe}
+    first = task.first_position
+    if task.state_file:
+        state, candidates = _restore_state(task.state_file, candidates, first, shared)
+    else:
+        identities = Identities(networks.describe) if task.has_objects else None
+        state = TrackerState(task.search._replace(detect=networks.detect), identities, first, first, first)
+    voter.is_on = state.search.has_votes
+
+    offer_state = None
+    if task.save_state:
+        offer_state = _create_saver(task.save_state, task.start, networks.preset, shared)
+    position_in_part = state.finished - state.part_start
+    stored_frames = max(task.start - state.finished, 0)
+    return TrackerStart(state, candidates, offer_state, position_in_part, stored_frames)
+
+
+def _create_saver(
     save: SaveState, start: int, preset: QualityPreset, shared: Mapping[str, object]
 ) -> Callable[[TrackerState], None]:
     """Return a function that is offered the tracker's state before each frame, and saves some.
@@ -63,7 +104,7 @@ def create_saver(
     return offer
 
 
-def restore_state(
+def _restore_state(
     file: Path, candidates: Iterator[CandidateFrame], first_position: int, shared: Mapping[str, object]
 ) -> tuple[TrackerState, Iterator[CandidateFrame]]:
     """Return a saved state, with the frames that wait in it, and the frames that it takes next."""
@@ -82,8 +123,13 @@ def restore_state(
 
 
 def list_needed_frames(file: Path) -> list[int]:
-    """Return the indices of the frames that `restore_state` has to get for a saved state."""
+    """Return the indices of the frames that `start_tracker` has to get for a saved state."""
     return [int(name.split()[1]) for name in list_given(file) if name.startswith(("frame ", "candidate "))]
+
+
+def skip_to_anchor_before(frames: Iterator[PreparedFrame], task: MapTask) -> Iterator[PreparedFrame]:
+    """Return the frames of a run without the tracker from one anchor before its start; no average reaches further."""
+    return islice(frames, task.start - ANCHOR_INTERVAL - task.first_position, None)
 
 
 def skip_to_second_anchor(keys: Iterator[tuple[KeyFrame, Probability]]) -> Iterator[tuple[KeyFrame, Probability]]:

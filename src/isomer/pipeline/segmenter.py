@@ -15,7 +15,7 @@ from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywo
 from isomer.options.option_group import get_options
 from isomer.pipeline.frames.checked_frames import CheckedFrames, open_capture
 from isomer.pipeline.frames.fork_guard import check_process
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, segment_frames
 from isomer.pipeline.points import Location, check_location
 from isomer.pipeline.storage.store import load_stream

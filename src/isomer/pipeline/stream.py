@@ -1,45 +1,72 @@
-"""The way from a frame to its alpha, from top to bottom: `_read`, `_draw` and `add_edges`.
+"""The way from a frame to its alpha. Read `Stream` from top to bottom.
 
-Each step takes an iterator and returns one. Files, pipes, shards and cameras share them.
+                          ┌─ track ─────────┐
+    frames ─▶ read, crop ─┼─ interpolate ───┼─▶ probability maps ─▶ edges ─▶ alpha
+                          └─ follow camera ─┘
+
+The networks are slow, so they run only on *key frames*, and the optical flow carries their maps to the frames between
+them. The maps are small. Only the edges are drawn at the size of the frame.
+
+Each step takes an iterator and returns one, so frames pass through one by one, and the memory does not grow with the
+video. `threads` lets a step work ahead of the next one, and `timed_items` names it for `isomer benchmark`. Neither
+changes a result.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Generator, Iterator
 from contextlib import closing
-from operator import itemgetter
+from functools import partial
+from itertools import chain, islice
 from typing import TYPE_CHECKING
 
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
+from isomer.flow.correspondence import KeyFrameMatcher
 from isomer.flow.network_input import NetworkInput
+from isomer.masks import window_size
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.bars import mark_bars
 from isomer.media.labels import replace_ids
 from isomer.media.reading.sampling import chain_frames
 from isomer.objects.cropping import crop_frames, restore_maps
+from isomer.objects.filling.filler import Filler
+from isomer.objects.filling.frame_detail import TrackedDetail
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.regions.frame_tracker import track_stream
+from isomer.objects.tracking.tracked_frames import track_frames
+from isomer.objects.tracking.tracked_intervals import fill_interval
 from isomer.objects.video_objects import add_labels
 from isomer.options import SegmenterOptions
 from isomer.pipeline.edges.edge_refiner import RefineEdges
 from isomer.pipeline.frames.checked_frames import open_capture, validate_frames
 from isomer.pipeline.frames.fork_guard import check_process
 from isomer.pipeline.frames.still_frames import settle_maps
-from isomer.pipeline.loop import MapTask, VideoLoop
+from isomer.pipeline.frames.video_threads import VideoThreads
+from isomer.pipeline.map_task import MapTask
+from isomer.pipeline.maps.interpolated_frames import interpolate_frames
+from isomer.pipeline.maps.key_intervals import group_by_key_frame
+from isomer.pipeline.maps.live_frames import follow_live
+from isomer.pipeline.maps.main_maps import LivePredictor, Voter, predict_key_frames
+from isomer.pipeline.maps.median import take_medians
+from isomer.pipeline.maps.ropes import add_ropes
 from isomer.pipeline.maps.screen import key_screen
+from isomer.pipeline.maps.smoothing import smooth
+from isomer.pipeline.resuming import skip_to_anchor_before, skip_to_second_anchor, start_tracker
 from isomer.pipeline.stream_networks import StreamNetworks
+from isomer.runtime.machine import count_workers
 from isomer.system.prefetch import prefetch
 from isomer.system.timing import timed_items
 
 if TYPE_CHECKING:
     from isomer.pipeline.frames.checked_frames import Frames
+    from isomer.pipeline.storage.stored_edges import StoredEdges
 
 
 class Stream:
-    """Gives the frames of a video their maps and edges, one after the other, in memory that does not grow.
+    """Gives the frames of a video their maps and edges. Files, pipes, shards and cameras all go this way.
 
-    Several threads may use one stream, because all state of a video is in `isomer.pipeline.loop`.
+    It has the networks, but no state of a video, so several threads may use one stream.
 
     Raises:
         InputError: The model or the device does not exist, or this process is a fork of one with a stream.
@@ -47,7 +74,8 @@ class Stream:
 
     def __init__(self, options: SegmenterOptions) -> None:
         check_process()
-        self._options, self._networks = options, StreamNetworks(options)
+        self._options = options
+        self._networks = StreamNetworks(options)
 
     @property
     def tracks(self) -> bool:
@@ -57,79 +85,187 @@ class Stream:
     def segment(
         self, frames: Frames, object_threshold: float | None = None, task: MapTask = MapTask()
     ) -> Generator[SegmentedFrame, None, None]:
-        """Yield the frames with their edges, and with `labels` unless the threshold is None; see `draw_maps`."""
-        has_objects, is_tracked = object_threshold is not None, self.tracks and not task.is_live
-        maps = self.draw_maps(frames, task._replace(has_objects=has_objects, has_flow=has_objects and not is_tracked))
+        """Yield the frames with their alpha, and with `labels` unless the threshold is None.
+
+        This is the whole way. The store calls its two halves itself, and keeps the maps between them.
+        """
+        if object_threshold is not None:
+            is_tracked = self.tracks and not task.is_live
+            # Without the tracker, the regions of the maps get their IDs along the flow.
+            task = task._replace(has_objects=True, has_flow=not is_tracked)
+        maps = self.draw_maps(frames, task)
         return self.add_edges(maps, object_threshold, task.is_live)
 
     def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps, None, None]:
-        """Yield the maps of a video as results store them. Closing this ends its threads."""
-        return self._draw(self._read(frames, task), task)
+        """Yield the probability maps of a video, as results store them. Closing this ends its threads."""
+        pictures = self._read(frames, task)  # outside of the generator, so that a wrong argument is refused at once
+        return self._draw(pictures, task)
+
+    def _read(self, frames: Frames, task: MapTask) -> Iterator[Frame]:
+        """Return the part of each frame that the networks get: the picture inside of its bars and the user's crop."""
+        check_process()
+        decoded = timed_items("decode", validate_frames(open_capture(frames)))
+        # Bars are only a guess, and a wrong one would leave visible what is to be hidden.
+        if self._options.bars and not task.is_for_hiding:
+            decoded = timed_items("cuts", mark_bars(decoded, task.pictures, waits=not task.is_live))
+        return crop_frames(decoded, self._options.window)
+
+    def _draw(self, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps, None, None]:
+        """Yield the maps of the whole frames, given the parts of `_read`."""
+        first_frame = next(frames)
+        frames = chain_frames([first_frame], frames)
+        with VideoThreads(self._options, task, first_frame) as threads:
+            del first_frame  # it may be large
+            frames = threads.read_ahead(frames)
+
+            if task.is_live:
+                maps = self._follow_camera(frames, task, threads)
+            elif self.tracks:
+                maps = self._track(frames, task, threads)
+            else:
+                maps = self._interpolate(frames, task, threads)
+
+            # Before a green or blue screen, color decides the unsure pixels. Like bars, a screen is only a guess.
+            if not task.is_for_hiding:
+                maps = map(key_screen, maps)
+
+            # A blank frame has no object, and the outline must not move in a frame that repeats the one before.
+            maps = settle_maps(maps)
+
+            # Put the map of the cropped picture back in its place.
+            maps = map(restore_maps, maps)
+
+            if task.has_flow:
+                maps = map(partial(_add_flow, BackwardFlow()), maps)
+            yield from threads.hand_over(maps)
+
+    def _track(self, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> Iterator[FrameMaps]:
+        """Return the maps of the usual way: the main network votes for objects, and SAM 2 draws them."""
+        networks = self._networks
+        preset = networks.preset
+        assert networks.sam
+
+        # Find the cuts, and the frames in which enough has moved for a key frame.
+        candidates = threads.prefetch(timed_items("cuts", networks.inputs.list_candidates(frames)))
+
+        # The tracker begins without objects, or with the state that a stopped run has saved.
+        voter = Voter(networks)
+        start = start_tracker(candidates, task, networks, voter)
+        is_generous = start.state.search.is_generous  # whether to keep rather too much, as hiding does
+
+        # Choose the objects by the votes, and track them from key frame to key frame.
+        intervals = track_frames(start.candidates, voter, networks.sam, preset, start.state, start.offer_state)
+        intervals = timed_items("tracking", intervals)
+
+        # Fill in the frames between the key frames along the flow. Where that fails, SAM 2 reads a small close-up. It
+        # may lose a limb that the flow would only smear, so hiding does without. Intervals are filled side by side.
+        detail = TrackedDetail(networks.detail, preset.key_detail)
+        filler = Filler(detail, None if is_generous else networks.sam)
+        filled_intervals = threads.map(partial(fill_interval, filler), intervals, count_workers())
+        maps: Iterator[FrameMaps] = chain.from_iterable(filled_intervals)
+
+        # A part that comes or goes for a single frame is flicker.
+        if not is_generous:
+            maps = take_medians(maps)
+
+        # Taut ropes and rods are thinner than a pixel of SAM 2's masks.
+        if preset.has_ropes:
+            maps = add_ropes(threads.prefetch(maps), start.position_in_part)
+
+        # A stopped run has stored the first maps already. They were drawn again only for the two steps above.
+        maps = islice(maps, start.stored_frames, None)
+        return map(threads.fetch_frame_of, maps)
+
+    def _interpolate(self, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> Iterator[FrameMaps]:
+        """Return the maps of the fast way, without the tracker: the main network draws the key frames itself."""
+        networks = self._networks
+        preset = networks.preset
+
+        # Find the cuts, select the key frames by the amount of motion, and give each an image of its optical flow.
+        prepared_frames = timed_items("cuts", networks.inputs.prepare(frames))
+        if task.start:
+            prepared_frames = skip_to_anchor_before(prepared_frames, task)
+
+        # Estimate the flow between neighboring key frames, and from the frames between them to both.
+        matcher = None
+        if preset.smoothing or preset.detail or preset.key_interval > 1:
+            matcher = KeyFrameMatcher(preset.size)
+        key_frames = threads.match_ahead(timed_items("matching", group_by_key_frame(prepared_frames, matcher)))
+
+        # The main network makes other errors in each frame, so an average along the flow flickers less.
+        key_maps = predict_key_frames(key_frames, networks)
+        if preset.smoothing:
+            key_maps = smooth(key_maps, preset.smoothing)
+        key_maps = threads.prefetch(key_maps)
+        if task.start:
+            key_maps = skip_to_second_anchor(key_maps)
+
+        # Keep the main object, add its limbs and gaps, and fill in the frames between the key frames.
+        return interpolate_frames(
+            key_maps, networks.detail, task.has_objects, threads.fetch, preset.has_faint_bystanders
+        )
+
+    def _follow_camera(self, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> Iterator[FrameMaps]:
+        """Return the maps of the live way, which cannot wait for the next key frame.
+
+        The networks work beside the camera, and each frame gets their newest map, moved along the flow.
+        """
+        predictor = LivePredictor(self._networks, task)
+        matcher = KeyFrameMatcher(self._networks.preset.size)
+        maps = follow_live(frames, predictor, matcher, self._options.max_step, covers_changes=task.is_for_hiding)
+        threads.callback(maps.close)
+        return map(predictor.add_hair, maps)
+
+    def add_edges(
+        self,
+        maps: Generator[FrameMaps, None, None],
+        object_threshold: float | None = None,
+        is_live: bool = False,
+        stored_edges: StoredEdges | None = None,
+    ) -> Generator[SegmentedFrame, None, None]:
+        """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None."""
+        is_tracked = self.tracks and not is_live
+
+        # A small network estimates alpha in tiles along the outline, unless an earlier run has stored it.
+        refine_edges = self._networks.edges.start_video(is_tracked)
+        if stored_edges:
+            refine_edges = stored_edges.wrap(refine_edges)
+        refined = map(partial(_refine_frame, refine_edges, object_threshold), maps)
+
+        ahead = 0 if is_live else min(self._options.ahead, 1)  # frames with alpha are large
+        with closing(maps), closing(prefetch(refined, ahead)) as frames_with_flow:
+            if object_threshold is not None and not is_tracked:
+                yield from track_stream(frames_with_flow, object_threshold)
+                return
+            for frame, _ in frames_with_flow:
+                yield frame
+                del frame  # it need not stay while the next one is computed
 
     def network_inputs(self, frames: Frames) -> Iterator[NetworkInput]:
         """Yield the network input of each key frame, without running the network."""
-        prepared_frames = self._networks.inputs.prepare(self._read(frames))
+        prepared_frames = self._networks.inputs.prepare(self._read(frames, MapTask()))
         return (prepared.network_input for prepared in prepared_frames if prepared.network_input)
 
     def warm_up(self, width: int, height: int) -> None:
         """Run the networks once for frames of this size, so that the first frame does not wait for them to compile."""
-        if window := self._options.window:
-            height, width = (side.stop - side.start for side in window)
+        if self._options.window:
+            width, height = window_size(self._options.window)
         self._networks.warm_up(width, height)
 
-    def _read(self, frames: Frames, task: MapTask = MapTask()) -> Iterator[Frame]:
-        """Return the validated frames, or the part of them to segment."""
-        check_process()
-        validated = timed_items("decode", validate_frames(open_capture(frames)))
-        if self._options.bars and not task.is_for_hiding:
-            validated = timed_items("cuts", mark_bars(validated, task.pictures, waits=not task.is_live))
-        return crop_frames(validated, self._options.window)
 
-    def _draw(self, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps, None, None]:
-        """Yield the maps of the whole frames, given the parts to segment."""
-        first = next(frames)
-        frames = chain_frames([first], frames)
-        with VideoLoop(self._networks, self._options, task, first) as video:
-            del first  # it may be large
-            frames = video.read_ahead(frames)
-            if task.is_live:
-                maps = video.follow(frames)  # the newest map of the main network moves along the flow
-            elif self.tracks:
-                maps = video.track(frames)  # the main network votes, SAM 2 tracks key frames, the flow fills the rest
-            else:
-                maps = video.interpolate(frames)  # the main network draws key frames, and the flow fills the rest
-            if not task.is_for_hiding:
-                maps = map(key_screen, maps)  # before a green or blue screen, color decides the unsure pixels
-            maps = settle_maps(maps)  # blank frames are empty, and repeated ones repeat their map
-            maps = map(restore_maps, maps)  # from the part back to the whole frame
-            if task.has_flow:
-                backward = BackwardFlow()
-                maps = (item._replace(flow=backward(item.frame, item.starts_shot)) for item in maps)
-            yield from video.hand_over(maps)
+def _add_flow(estimate_flow: BackwardFlow, maps: FrameMaps) -> FrameMaps:
+    return maps._replace(flow=estimate_flow(maps.frame, maps.starts_shot))
 
-    def add_edges(
-        self,
-        stream: Generator[FrameMaps, None, None],
-        object_threshold: float | None = None,
-        is_live: bool = False,
-        wrap: Callable[[RefineEdges], RefineEdges] = lambda refine: refine,
-    ) -> Generator[SegmentedFrame, None, None]:
-        """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None.
 
-        `wrap` may put stored edges in place of computed ones.
-        """
-        is_tracked, ahead = self.tracks and not is_live, 0 if is_live else min(self._options.ahead, 1)
-        refine_edges = wrap(self._networks.edges.start_video(is_tracked))
-
-        def refine(maps: FrameMaps) -> tuple[SegmentedFrame, Flow | None]:
-            frame = refine_edges(maps.frame, maps.values, maps.hair)
-            frame = frame.replace(starts_shot=True) if maps.starts_shot else frame
-            if object_threshold is not None and maps.owners is not None:
-                frame = add_labels(frame, replace_ids(maps.to_labels(object_threshold), maps.guesses), object_threshold)
-            return frame, maps.flow
-
-        with closing(stream), closing(prefetch(map(refine, stream), ahead)) as segmented:
-            if object_threshold is None or is_tracked:
-                yield from map(itemgetter(0), segmented)
-            else:
-                yield from track_stream(segmented, object_threshold)
+def _refine_frame(
+    refine_edges: RefineEdges, object_threshold: float | None, maps: FrameMaps
+) -> tuple[SegmentedFrame, Flow | None]:
+    """Return a frame with its alpha and the tracker's IDs, and its flow to the frame before."""
+    frame = refine_edges(maps.frame, maps.values, maps.hair)
+    if maps.starts_shot:
+        frame = frame.replace(starts_shot=True)
+    if object_threshold is not None and maps.owners is not None:
+        # An object that is probably an earlier one gets the ID of that.
+        labels = replace_ids(maps.to_labels(object_threshold), maps.guesses)
+        frame = add_labels(frame, labels, object_threshold)
+    return frame, maps.flow

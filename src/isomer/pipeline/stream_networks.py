@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import numpy as np
 
 from isomer.flow import create_flow
@@ -26,10 +28,10 @@ class StreamNetworks:
     """Loads the networks.
 
     Attributes:
+        preset: Values of the options, and what the model needs.
         inputs: Selects key frames, and creates the main network's inputs.
         main: Runs the main network.
         features: Has DINOv2's features of its inputs; None for a model with another encoder.
-        has_faint_bystanders: Whether its maps have only a trace of bystanders; see `isomer.objects.faint_objects`.
         sam: The tracker's network; None without tracking.
         detect: Runs the detector for the tracker; None if the quality does without it, or it cannot be had.
         describe: Reads the objects that return, to tell who is who.
@@ -50,9 +52,10 @@ class StreamNetworks:
             backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
         has_dinov2 = read_encoder(backend) == "dinov2"
         has_own_backend = not isinstance(options.backend, str)
+        # Such a model is trained on scenes with bystanders, to leave them out; see `isomer.objects.faint_objects`.
+        self.preset = replace(preset, has_faint_bystanders=has_dinov2)
         if has_dinov2 and not has_own_backend:
             preset = limit_size(preset)
-        self.has_faint_bystanders = has_dinov2  # such a model is trained on scenes with bystanders, to leave them out
         estimator = create_flow(preset.flow, runtime) if isinstance(preset.flow, str) else preset.flow
         self.inputs = InputBuilder(estimator, preset, backend.stride, options.max_step)
         self.main = BatchRunner(backend, options.batch, preset.views)

@@ -9,7 +9,7 @@ from isomer import Segmenter
 from isomer.masks import iou
 from isomer.objects.tracking import group
 from isomer.objects.tracking.named import Search
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.runtime.networks.sam2 import MASK_SIDE, Memory
 
 

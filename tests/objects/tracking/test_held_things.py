@@ -14,7 +14,7 @@ from isomer.masks import iou, touched_regions
 from isomer.objects.tracked_object import FrameTime, TrackedObject, add_object
 from isomer.objects.tracking.disputes import Dispute
 from isomer.objects.video_objects import VideoObjects
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 
 
 class HeldBackend(ColorBackend):

@@ -14,7 +14,7 @@ from isomer.objects.tracking.close_up import CloseUp
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.named import ChosenPoint, Search
 from isomer.objects.tracking.tracked_frames import MAX_DELAY
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 
 
 class ErringBackend(ColorBackend):
@@ -321,7 +321,7 @@ def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch)
     ]
     images, results = render(boxes, 80)[0], []
     for workers in 1, 4:
-        monkeypatch.setattr("isomer.pipeline.loop.count_workers", lambda workers=workers: workers)
+        monkeypatch.setattr("isomer.pipeline.stream.count_workers", lambda workers=workers: workers)
         maps = create_segmenter()._stream.draw_maps(images, MapTask(has_objects=True))
         results.append([(item.frame.index, item.values.tobytes(), item.owners.tobytes()) for item in maps])
     assert results[0] == results[1]

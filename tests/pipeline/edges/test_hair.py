@@ -9,7 +9,7 @@ from stand_ins.work import count_work
 from isomer import Segmenter
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import create_results
 from isomer.runtime.networks.hair import UNKNOWN_HAIR

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from isomer.flow.correspondence import Correspondence, IntermediateFrames
+from isomer.flow.correspondence import IntermediateFrames
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, probability_to_uint8
 from isomer.media import Frame
@@ -42,28 +42,32 @@ def interpolate_frames(
     """
     before: _Layers = []
     for key_frame, probability in key_frames:
-        frame, interval = fetch(key_frame.frame), key_frame.interval
-        neighbors = [link for link in (key_frame.to_next, interval and interval.backward) if link]
-        main, everything = keep_main_object(probability), probability
-        if bystanders and has_faint_bystanders:
-            everything = add_faint_objects(everything)
-        roughs = [main, everything] if bystanders and main is not everything else [main]
-        after = []
-        for index, rough in zip((0, -1), roughs, strict=False):
-            known = [(before[index].united, interval.backward)] if interval and not key_frame.is_anchor else []
-            after.append(FilledFrame(_refine(refiner, frame, rough, neighbors, *known), {}, key_frame.hair))
-        if interval and key_frame.distance > 1:
-            yield from _fill_interval(interval.between, before, after, refiner, fetch)
+        frame = fetch(key_frame.frame)
+        main = keep_main_object(probability)
+        after = [_draw_key_frame(key_frame, frame, main, before[0] if before else None, refiner)]
+        if bystanders:
+            everything = add_faint_objects(probability) if has_faint_bystanders else probability
+            if everything is not main:
+                after.append(_draw_key_frame(key_frame, frame, everything, before[-1] if before else None, refiner))
+        if key_frame.interval and key_frame.distance > 1:
+            yield from _fill_interval(key_frame.interval.between, before, after, refiner, fetch)
         yield _to_frame_maps(frame, after, key_frame.starts_shot)
         before = after
-        del key_frame, frame
+        del key_frame, frame  # they may be large
 
 
 @timed("detail")
-def _refine(
-    refiner: DetailRefiner, frame: Frame, rough: Probability, neighbors: Sequence[Correspondence], *known: KnownMap
-) -> Probability:
-    return refiner(frame.decoded, rough, neighbors, known)
+def _draw_key_frame(
+    key_frame: KeyFrame, frame: Frame, rough: Probability, before: FilledFrame | None, refiner: DetailRefiner
+) -> FilledFrame:
+    """Return a rough map of a key frame with detail, given the frame's full image and the key frame before."""
+    neighbors = [key_frame.to_next] if key_frame.to_next else []
+    known: list[KnownMap] = []
+    if key_frame.interval:
+        neighbors.append(key_frame.interval.backward)
+        if before and not key_frame.is_anchor:  # a shard may begin at an anchor
+            known.append((before.united, key_frame.interval.backward))
+    return FilledFrame(refiner(frame.decoded, rough, neighbors, known), {}, key_frame.hair)
 
 
 def _fill_interval(

@@ -31,7 +31,7 @@ from isomer.pipeline.choosing import choose_objects, read_wish
 from isomer.pipeline.editing.session import Session
 from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.late_objects import trace_back
-from isomer.pipeline.loop import MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.results import Results
 from isomer.pipeline.resuming import count_warm_up, list_needed_frames
 from isomer.pipeline.storage.reuse import compute_key, open_cached_work
