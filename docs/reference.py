@@ -28,7 +28,8 @@ API = {
     "isomer.SegmentedFrame": "mask alpha_values label_map to_supervision",
     "isomer.open_frames": "",
     "isomer.media.Frame": "",
-    "isomer.Session": "click select list_meanings add track finish undo redo mask masks",
+    "isomer.Session": "click select list_meanings add track finish undo redo delete limit list_changed_frames "
+    "mask masks",
     "isomer.objects.corrections.Correction": "",
     "isomer.pipeline.find_objects": "",
     "isomer.pipeline.add_corrections": "",
@@ -49,7 +50,30 @@ API = {
     "isomer.evaluate.Evaluation": "",
     "isomer.errors.InputError": "",
 }
-"""The functions and classes of the reference, each with the names of its methods there."""
+"""The functions and classes that the reference describes in full, each with the names of its methods there."""
+
+FURTHER_NAMES = (
+    "isomer.batch.BatchOptions",
+    "isomer.batch.Resources",
+    "isomer.batch.inputs.find_videos",
+    "isomer.datasets.splits.select_sequences",
+    "isomer.flow.flow_to_image",
+    "isomer.flow.frames_with_flow",
+    "isomer.media.annotations.rle.decode_rle",
+    "isomer.media.annotations.source.open_masks",
+    "isomer.media.images.files.encode_image",
+    "isomer.media.images.files.write_image",
+    "isomer.media.output_paths",
+    "isomer.media.reading.pipe.open_pipe",
+    "isomer.media.writing.fonts.list_font_names",
+    "isomer.metrics.FramePair",
+    "isomer.model.checkpoint.save_model",
+    "isomer.objects.regions.frame_tracker.ObjectTracker",
+    "isomer.objects.regions.video_tracker.track_objects",
+    "isomer.options.VideoOptions",
+    "isomer.pipeline.draw_correction_sheet",
+)
+"""The other public names, each of which gets one line."""
 
 _NOTE = "<!-- Written by docs/reference.py. Change the code, and run it again. -->"
 _COMMANDS_INTRODUCTION = """\
@@ -66,6 +90,9 @@ and `--help-all` lists all of them. Options that several commands have are under
 
 To let your shell complete commands and options, run `pip install ".[completion]"`. Then follow
 [`isomer completion`](#isomer-completion)."""
+_API_INTRODUCTION = """\
+This page lists what is public. Any other name is internal and can change in any release, even if you can import it.
+[Python](python.md) has examples."""
 _EVERYWHERE = {"--help", "--help-all", "--quiet", "--verbose"}
 
 
@@ -133,7 +160,7 @@ def _spell(action: argparse.Action) -> str:
 
 def describe_api() -> Iterator[str]:
     """Yield the paragraphs of the page of the Python API."""
-    yield from ("# Python reference", _NOTE, "[Python](python.md) has examples.")
+    yield from ("# Python reference", _NOTE, _API_INTRODUCTION)
     for path, methods in API.items():
         target = resolve_name(path)
         yield from _describe(f"## {path}", path.rpartition(".")[2], target)
@@ -141,6 +168,12 @@ def describe_api() -> Iterator[str]:
             yield from _describe(
                 f"### {target.__name__}.{method}".replace("__", r"\_\_"), method, getattr(target, method)
             )
+    yield "## Further names"
+    rows = ["| name | what it is |", "| --- | --- |"]
+    for path in FURTHER_NAMES:
+        summary = (inspect.getdoc(resolve_name(path)) or "").partition("\n")[0]
+        rows.append(f"| `{path}` | {_escape(summary)} |")
+    yield "\n".join(rows)
 
 
 def _describe(heading: str, name: str, target: Any) -> Iterator[str]:

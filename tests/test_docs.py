@@ -8,9 +8,11 @@ import shlex
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from html.parser import HTMLParser
 from importlib import import_module
 from pathlib import Path
+from pkgutil import resolve_name
 from urllib.parse import unquote, urlsplit
 
 import pytest
@@ -108,6 +110,27 @@ def test_the_reference_is_that_of_the_code() -> None:
     for name, text in reference["write_pages"]().items():
         assert (ROOT / "docs" / name).read_text(encoding="utf-8") == text, "run python docs/reference.py"
     assert {f"isomer.{name}" for name in isomer.__all__} - {"isomer.__version__"} <= reference["API"].keys()
+
+
+def test_the_reference_has_every_function_and_class_that_the_manual_shows() -> None:
+    """That includes the manual of 0.7.0. The pages for contributors and for upgrading may name internal ones."""
+    pytest.importorskip("huggingface_hub")
+    pytest.importorskip("torch")
+    reference = runpy.run_path(str(ROOT / "docs" / "reference.py"))
+    public = [resolve_name(name) for name in (*reference["API"], *reference["FURTHER_NAMES"])]
+    files = [page for page in PAGES if page not in ("docs/api.md", "docs/design.md", "docs/upgrading.md")]
+    files += ["examples/quickstart.ipynb", "tests/compat/manual_0_7_0.txt"]
+    text = "".join((ROOT / file).read_text(encoding="utf-8") for file in files)
+    names = set(re.findall(r"(?<![\w./])isomer(?:\.\w+)+", text))
+    for module, imported in re.findall(r"from (isomer[\w.]*) import ([\w, ]+)", text):
+        names |= {f"{module}.{name}" for name in imported.split(", ")}
+    shown = {}
+    for name in names:
+        if not re.search(r"\.[A-Z]\w*\.|\.recipes\.", name):  # members go with their class, and recipes are commands
+            with suppress(AttributeError):  # the name of a file, such as isomer.onnx
+                shown[name] = resolve_name(name)
+    assert "isomer.options.VideoOptions" in shown
+    assert [name for name, target in shown.items() if callable(target) and target not in public] == []
 
 
 def test_shared_options_stand_once() -> None:
