@@ -116,15 +116,14 @@ def _load_in_openvino(
     path: Path | bytes, way: Way, threads: int | None, streams: int, is_light: bool
 ) -> NetworkFunction:
     from isomer.runtime.backends.integer_matrices import adapt_to_processor
-    from isomer.runtime.backends.openvino_core import compile_model, core, ov, to_float
+    from isomer.runtime.backends.openvino_core import choose_threads, compile_model, core, ov, to_float
     from isomer.runtime.backends.openvino_faults import avoid_joined_conversions, remove_endless_limits
 
     settings: dict[str, object] = {}
     if not way.device.startswith("npu"):  # which has one number format
         settings["INFERENCE_PRECISION_HINT"] = _HINTS.get(way.precision, "f32")
-    if way.device == "cpu" and threads:
-        # With pinning, all processes of a pool would use the first core.
-        settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
+    if way.device == "cpu":
+        settings |= choose_threads(threads)
     if way.device == "cpu" and streams > 1:
         settings["NUM_STREAMS"] = streams
     if way.device == "cpu" and is_light and is_x86():  # it was measured only there

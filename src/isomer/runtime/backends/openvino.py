@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from isomer.errors import InputError
 from isomer.model.weights import find_checkpoint, find_graph
 from isomer.runtime.backend import Backend
-from isomer.runtime.backends.openvino_core import compile_model, core, fold_constants, ov
+from isomer.runtime.backends.openvino_core import choose_threads, compile_model, core, fold_constants, ov
 from isomer.runtime.cache import get_network_folder, load_or_create
 from isomer.runtime.machine import report_lack_of_memory
 
@@ -91,8 +91,7 @@ def _compile(
     settings: dict[str, object] = {}
     if device == "cpu":
         settings = {"NUM_STREAMS": streams, "INFERENCE_PRECISION_HINT": _choose_number_format(precision)}
-        if threads:
-            settings |= {"INFERENCE_NUM_THREADS": threads, "ENABLE_CPU_PINNING": False}
+        settings |= choose_threads(threads)
     elif precision == "float" and not device.startswith("npu"):  # which has no float32
         settings = {"INFERENCE_PRECISION_HINT": "f32"}
     return compile_model(reshape, shape, device, settings | options, cache_folder)

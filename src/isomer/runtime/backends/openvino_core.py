@@ -33,7 +33,16 @@ def hide_packages(*packages: str) -> Iterator[None]:
 with hide_packages("openvino_telemetry", "openvino.tools.ovc"):
     import openvino as ov
 
-__all__ = ["compile_model", "core", "fold_constants", "hide_packages", "ov", "skip_rounding", "to_float"]
+__all__ = [
+    "choose_threads",
+    "compile_model",
+    "core",
+    "fold_constants",
+    "hide_packages",
+    "ov",
+    "skip_rounding",
+    "to_float",
+]
 
 _COMPILED = "network.blob"
 _MAPS_FILES = "2026"  # the version from which on OpenVINO loads a model without copying it
@@ -57,6 +66,15 @@ def core() -> ov.Core:
     both keeps a deleted signal stack (OpenVINO 2026.4).
     """
     return ov.Core()
+
+
+def choose_threads(threads: int | None) -> dict[str, object]:
+    """Return the settings for so many threads on the processor; None for one per core.
+
+    They are not pinned to cores. Other steps and processes use these too, and all threads of a network would spin while
+    one of them waits for its core.
+    """
+    return {"ENABLE_CPU_PINNING": False} | ({"INFERENCE_NUM_THREADS": threads} if threads else {})
 
 
 def compile_model(
