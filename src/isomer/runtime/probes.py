@@ -1,4 +1,7 @@
-"""A small input for each graph of the package, with the answer that a sound machine gives.
+"""An input for each graph of the package, with the answer that a sound machine gives.
+
+OpenVINO compiles a graph for each shape, which takes far longer than running it. So most inputs of the default
+quality's graphs have the shapes of a 16:9 video: its first run then compiles them once, and uses what was tested.
 
 `python -m isomer.recipes.answers` stores the answers again, which is needed after a change of weights or inputs.
 """
@@ -85,8 +88,8 @@ def _planes(side: int, channels: int, spread: float = 0.25) -> NDArray[np.float3
 
 
 def _main_network() -> Inputs:
-    flow = np.where(_mask(64, 96)[..., None], (255, 80, 80), 255).astype(np.uint8)
-    return {"frames": _image(64, 96)[None], "flows": flow[None]}
+    flow = np.where(_mask(288, 512)[..., None], (255, 80, 80), 255).astype(np.uint8)
+    return {"frames": _image(288, 512)[None], "flows": flow[None]}
 
 
 def _detail() -> Inputs:
@@ -108,6 +111,7 @@ def _sam2_decoder() -> Inputs:
 
 
 def _sam2_memory_attention() -> Inputs:
+    """Return those of a small image: among more random cells, attention in integers comes close to the tolerance."""
     cells, pointers = _features(14, 14, 64, 0.6).reshape(-1, 64), _features(2, 1, 256, 0.6)[:, 0]
     memories = np.stack([cells, np.roll(cells, 1, 0)])
     return {"coarse": _planes(14, 256), "memories": memories, "pointers": pointers, "ages": np.arange(2, dtype="i8")}
@@ -125,15 +129,15 @@ def _detr() -> Inputs:
 
 PROBES: dict[str, Callable[[], Inputs]] = {
     "detr": _detr,
-    "dinov2": lambda: {"image": _image(84, 112)[None]},
+    "dinov2": lambda: {"image": _image(252, 448)[None]},
     "edges": _edges,
     "free_detail": _detail,
     # With the other sign the network sees nothing, and a map of zeros would hide its errors.
-    "isomer_dinov2_fusion": lambda: _main_network() | {"features": _features(4, 6, 768, -1.7)[None]},
+    "isomer_dinov2_fusion": lambda: _main_network() | {"features": _features(18, 32, 768, -1.7)[None]},
     "raft_small": _raft,
     "sam2_decoder": _sam2_decoder,
-    "sam2_encoder": lambda: {"image": _image(224, 224)},
+    "sam2_encoder": lambda: {"image": np.tile(_image(224, 224), (2, 2, 1))},
     "sam2_memory_attention": _sam2_memory_attention,
-    "sam2_memory_encoder": lambda: {"coarse": _planes(14, 256), "mask": _probability(224, 224)},
+    "sam2_memory_encoder": lambda: {"coarse": _planes(28, 256), "mask": _probability(448, 448)},
 }
 """Functions that create the input of each graph in the package, by the stem of its file."""
